@@ -78,19 +78,19 @@ struct saved_run_params {
     bool expects_leader; /* expect a leader at the end */
 };
 
-/* A prompt command of the form "WORD NODE TEXT".  It starts a background job in a node, and the
- * dashboard shows the job's output. */
-struct node_job {
+/* A prompt command of the form "WORD NODE TEXT".  It starts a background process in a node, and the
+ * dashboard shows the process's output. */
+struct node_exec {
     const char *word, *syntax, *help;
     const char *usage; /* shown if the node or the text is missing */
-    /* Returns the job, or NULL with an error in *info. */
+    /* Returns the process, or NULL with an error in *info. */
     void *(*start)(uint8_t node, const char *text, struct err_info *info);
-    /* Returns the job's exit status, or -1 while it runs. */
-    int (*poll)(void *job);
-    /* Appends the path of the job's output file. */
-    void (*append_output_path)(const void *job, struct text *out);
-    /* Stops the job if it is still running, and frees it. */
-    void (*close)(void *job);
+    /* Returns the process's exit status, or -1 while it runs. */
+    int (*poll)(void *process);
+    /* Appends the path of the process's output file. */
+    void (*append_output_path)(const void *process, struct text *out);
+    /* Stops the process if it is still running, and frees it. */
+    void (*close)(void *process);
 };
 
 struct subject_tui {
@@ -137,7 +137,7 @@ struct subject_tui {
      * header. */
     void (*fill_most_capable_header)(struct trace_header *header);
 
-    const struct node_job *job;
+    const struct node_exec *exec;
 };
 
 /* Returns the subject's dashboard hooks, or a zeroed struct if it has none. */

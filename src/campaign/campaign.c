@@ -30,19 +30,20 @@ struct scheduler {
     const struct executor *executor; /* NULL: sequential */
     void *executor_state;            /* from executor->open() */
 
-    struct job *jobs; /* undelivered jobs, in next() order */
-    int job_count;
-    struct job *next_repeat; /* the next repeat of the last run, or NULL */
+    struct pending_run *pending_runs; /* undelivered runs, in next() order */
+    int pending_count;
+    struct pending_run *next_repeat; /* the next repeat of the last run, or NULL */
 
     bool has_started;
     int failed_starts;
     struct err_info last_error;
 };
 
-/* ---- jobs ---- */
+/* ---- runs ---- */
 
-static struct job *job_new(const struct campaign *campaign, const struct campaign_run *run) {
-    struct job *self = calloc(1, sizeof *self + campaign->private_data_bytes);
+static struct pending_run *pending_run_new(const struct campaign *campaign,
+                                           const struct campaign_run *run) {
+    struct pending_run *self = calloc(1, sizeof *self + campaign->private_data_bytes);
     if (self == NULL)
         return NULL;
 
@@ -58,39 +59,39 @@ static struct job *job_new(const struct campaign *campaign, const struct campaig
 }
 
 struct campaign_run *campaign_run_retain(struct campaign_run *run) {
-    ((struct job *)run)->reference_count++;
+    ((struct pending_run *)run)->reference_count++;
     return run;
 }
 
 void campaign_run_release(struct campaign_run *run) {
-    struct job *job = (struct job *)run;
-    if (job == NULL || --job->reference_count > 0)
+    struct pending_run *pending = (struct pending_run *)run;
+    if (pending == NULL || --pending->reference_count > 0)
         return;
 
     scratch_remove(&run->scratch);
-    free(job->stdout_text);
-    free(job->stderr_text);
-    free(job);
+    free(pending->stdout_text);
+    free(pending->stderr_text);
+    free(pending);
 }
 
 struct campaign_run *campaign_execute_one(const struct campaign *self,
                                           const struct run_spec *spec) {
-    struct job *job = job_new(self, NULL);
-    if (job == NULL)
+    struct pending_run *pending = pending_run_new(self, NULL);
+    if (pending == NULL)
         return NULL;
 
-    job->run.spec = *spec;
-    job->run.is_recorded = true;
-    scratch_reserve(&job->run.scratch);
-    job_execute(job);
+    pending->run.spec = *spec;
+    pending->run.is_recorded = true;
+    scratch_reserve(&pending->run.scratch);
+    pending_run_execute(pending);
 
-    (void)diagnostics_report(job->run.result.err, &job->run.result.info);
-    job->campaign = NULL;
-    return &job->run;
+    (void)diagnostics_report(pending->run.result.err, &pending->run.result.info);
+    pending->campaign = NULL;
+    return &pending->run;
 }
 
 static enum err rerun_to_record(struct campaign_run *run, struct err_info *info) {
-    struct job *rerun = job_new(((struct job *)run)->campaign, run);
+    struct pending_run *rerun = pending_run_new(((struct pending_run *)run)->campaign, run);
     if (rerun == NULL)
         return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
 
@@ -100,7 +101,7 @@ static enum err rerun_to_record(struct campaign_run *run, struct err_info *info)
     rerun->run.spec.is_cancelled = NULL;
     rerun->run.spec.is_known_to_fail = run->result.failure_count > 0;
     scratch_reserve(&rerun->run.scratch);
-    job_execute(rerun);
+    pending_run_execute(rerun);
 
     const bool is_same = rerun->run.result.cause == run->result.cause;
     run->scratch = rerun->run.scratch;
@@ -157,85 +158,89 @@ static void check_limits(struct scheduler *self) {
 
 /* ---- requesting runs ---- */
 
-static struct job *new_job_or_end_campaign(struct scheduler *self, const struct campaign_run *run) {
-    struct job *job = job_new(self->campaign, run);
-    if (job == NULL)
+static struct pending_run *new_run_or_end_campaign(struct scheduler *self,
+                                                   const struct campaign_run *run) {
+    struct pending_run *pending = pending_run_new(self->campaign, run);
+    if (pending == NULL)
         end_on_error(self, ERR_NO_MEMORY, NULL);
 
-    return job;
+    return pending;
 }
 
-static struct job *request_job(struct scheduler *self) {
+static struct pending_run *request_run(struct scheduler *self) {
     struct campaign *campaign = self->campaign;
     const struct shard_number shard = self->limits.shard;
-    struct job *job = new_job_or_end_campaign(self, NULL);
-    if (job == NULL)
+    struct pending_run *pending = new_run_or_end_campaign(self, NULL);
+    if (pending == NULL)
         return NULL;
 
     enum campaign_next next = NEXT_SKIP;
     while (next == NEXT_SKIP) {
-        job->run.order.position = shard.index - 1 + campaign->positions_started * shard.count;
-        next = campaign->next(campaign, &job->run);
+        pending->run.order.position = shard.index - 1 + campaign->positions_started * shard.count;
+        next = campaign->next(campaign, &pending->run);
         campaign->positions_started += next == NEXT_RUN || next == NEXT_SKIP;
         campaign->positions_skipped += next == NEXT_SKIP;
     }
 
     if (next == NEXT_NONE) {
-        free(job);
+        free(pending);
         return NULL;
     }
 
     campaign->parts_started += next == NEXT_PART;
-    job->is_extra = next == NEXT_EXTRA;
-    return job;
+    pending->is_extra = next == NEXT_EXTRA;
+    return pending;
 }
 
-static struct job *next_job(struct scheduler *self) {
-    struct job *job = self->next_repeat != NULL ? self->next_repeat : request_job(self);
-    if (job == NULL || job->is_extra || self->limits.repeats == 1)
-        return job;
+static struct pending_run *next_run(struct scheduler *self) {
+    struct pending_run *pending = self->next_repeat != NULL ? self->next_repeat : request_run(self);
+    if (pending == NULL || pending->is_extra || self->limits.repeats == 1)
+        return pending;
 
-    struct campaign_run *run = &job->run;
+    struct campaign_run *run = &pending->run;
     const uint64_t number = run->order.repeat + 1;
-    self->next_repeat = number < self->limits.repeats ? new_job_or_end_campaign(self, run) : NULL;
+    self->next_repeat = number < self->limits.repeats ? new_run_or_end_campaign(self, run) : NULL;
     if (self->next_repeat != NULL)
         self->next_repeat->run.order.repeat = number;
 
     text_copy(run->name, sizeof run->name, text_temp("%s, run %" PRIu64, run->name, number));
-    return job;
+    return pending;
 }
 
-static void add_job(struct scheduler *self, struct job *job) {
-    struct campaign_run *run = &job->run;
+static void add_run(struct scheduler *self, struct pending_run *pending) {
+    struct campaign_run *run = &pending->run;
     run->spec.deadline_us = self->limits.deadline_us;
     run->spec.scratch_bytes_max = self->limits.scratch_bytes_max;
-    run->spec.is_cancelled = &job->is_cancelled;
+    run->spec.is_cancelled = &pending->is_cancelled;
     run->is_recorded |= run->spec.header.engine != ENGINE_SIM;
     if (run->is_recorded)
         scratch_reserve(&run->scratch);
 
-    struct job **end = &self->jobs;
+    struct pending_run **end = &self->pending_runs;
     while (*end != NULL)
         end = &(*end)->next;
-    *end = job;
-    self->job_count++;
+    *end = pending;
+    self->pending_count++;
 
     struct err_info info = {};
-    const enum err err =
-        self->executor != NULL ? self->executor->add(self->executor_state, job, &info) : ERR_NONE;
-    job->has_ended = err != ERR_NONE;
+    const enum err err = self->executor != NULL
+                             ? self->executor->add(self->executor_state, pending, &info)
+                             : ERR_NONE;
+    pending->has_ended = err != ERR_NONE;
     end_on_error(self, err, &info);
 }
 
 static bool has_capacity(const struct scheduler *self) {
-    return self->job_count == 0 ||
+    return self->pending_count == 0 ||
            (self->executor != NULL &&
-            self->executor->has_capacity(self->executor_state, self->campaign, self->job_count));
+            self->executor->has_capacity(self->executor_state, self->campaign,
+                                         self->pending_count));
 }
 
-static void add_jobs(struct scheduler *self) {
-    for (struct job *job; is_running(self) && has_capacity(self) && (job = next_job(self)) != NULL;)
-        add_job(self, job);
+static void add_runs(struct scheduler *self) {
+    for (struct pending_run *pending;
+         is_running(self) && has_capacity(self) && (pending = next_run(self)) != NULL;)
+        add_run(self, pending);
 }
 
 /* ---- progress ---- */
@@ -285,30 +290,30 @@ static void show_progress(const struct scheduler *self) {
     struct text line = text_local(WAITING_BYTES);
     describe_progress(self, &line);
 
-    if (self->executor == NULL || self->executor->describe_jobs == NULL) {
+    if (self->executor == NULL || self->executor->describe_runs == NULL) {
         waiting_set_headline(line.data, time_min(left_us, estimate_left_us(self)), "");
         return;
     }
 
     /* Long parallel runs finish in bursts, so their average gives no useful estimate. */
-    struct text jobs = text_local(WAITING_TASKS_BYTES);
-    self->executor->describe_jobs(self->executor_state, &jobs);
-    waiting_set_headline(line.data, left_us, jobs.data);
+    struct text lines = text_local(WAITING_TASKS_BYTES);
+    self->executor->describe_runs(self->executor_state, &lines);
+    waiting_set_headline(line.data, left_us, lines.data);
 }
 
 /* ---- delivering results ---- */
 
-static void await_job(struct scheduler *self) {
-    struct job *job = self->jobs;
+static void await_run(struct scheduler *self) {
+    struct pending_run *pending = self->pending_runs;
     if (self->executor != NULL)
-        job = self->executor->collect(self->executor_state);
+        pending = self->executor->collect(self->executor_state);
     else
-        job_execute(job);
-    if (job == NULL)
+        pending_run_execute(pending);
+    if (pending == NULL)
         return;
 
-    job->has_ended = true;
-    self->has_started |= job->run.result.has_started;
+    pending->has_ended = true;
+    self->has_started |= pending->run.result.has_started;
 }
 
 static void cancel_unneeded(struct scheduler *self) {
@@ -316,27 +321,28 @@ static void cancel_unneeded(struct scheduler *self) {
     const bool cancels_all =
         campaign->ending == ENDING_START_FAILED || campaign->ending == ENDING_ERROR;
 
-    for (struct job *job = self->jobs; job != NULL; job = job->next) {
+    for (struct pending_run *pending = self->pending_runs; pending != NULL;
+         pending = pending->next) {
         if (!cancels_all &&
-            (campaign->is_needed == NULL || campaign->is_needed(campaign, &job->run)))
+            (campaign->is_needed == NULL || campaign->is_needed(campaign, &pending->run)))
             continue;
 
-        job->is_cancelled = true;
-        if (!job->has_ended && self->executor != NULL && self->executor->cancel != NULL) {
-            self->executor->cancel(self->executor_state, job);
-            job->has_ended = true;
+        pending->is_cancelled = true;
+        if (!pending->has_ended && self->executor != NULL && self->executor->cancel != NULL) {
+            self->executor->cancel(self->executor_state, pending);
+            pending->has_ended = true;
         }
     }
 }
 
-/* Prints a job's output.  An error that equals the previous one is not printed again. */
-static void print_output(struct scheduler *self, const struct job *job) {
-    const struct run_result *result = &job->run.result;
+/* Prints a run's output.  An error that equals the previous one is not printed again. */
+static void print_output(struct scheduler *self, const struct pending_run *pending) {
+    const struct run_result *result = &pending->run.result;
 
-    if (job->stdout_text != NULL)
-        print_lines(stdout, job->stdout_text);
-    if (job->stderr_text != NULL)
-        print_lines(stderr, job->stderr_text);
+    if (pending->stdout_text != NULL)
+        print_lines(stdout, pending->stdout_text);
+    if (pending->stderr_text != NULL)
+        print_lines(stderr, pending->stderr_text);
     if (result->err != ERR_NONE && (!text_equal(result->info.text, self->last_error.text) ||
                                     !text_equal(result->info.details, self->last_error.details))) {
         (void)diagnostics_report(result->err, &result->info);
@@ -351,9 +357,9 @@ static void mark_inconclusive(struct run_result *result) {
     result->verdict.exit = EXIT_INCONCLUSIVE;
 }
 
-static void deliver_result(struct scheduler *self, struct job *job) {
+static void deliver_result(struct scheduler *self, struct pending_run *pending) {
     struct campaign *campaign = self->campaign;
-    struct run_result *result = &job->run.result;
+    struct run_result *result = &pending->run.result;
     if (result->cause == CAUSE_INTERRUPTED && signals_pending() != 0)
         result->verdict.exit = EXIT_SIGNAL_BASE + signals_pending();
     else if (result->cause == CAUSE_INTERRUPTED && result->is_uncertain)
@@ -361,44 +367,44 @@ static void deliver_result(struct scheduler *self, struct job *job) {
     else if (result->cause == CAUSE_INTERRUPTED && !is_running(self))
         return;
 
-    campaign->runs_executed += !job->is_extra;
-    campaign->runs_failed += !job->is_extra && result->verdict.exit == EXIT_VIOLATED;
-    print_output(self, job);
-    campaign->on_result(campaign, &job->run);
+    campaign->runs_executed += !pending->is_extra;
+    campaign->runs_failed += !pending->is_extra && result->verdict.exit == EXIT_VIOLATED;
+    print_output(self, pending);
+    campaign->on_result(campaign, &pending->run);
 
     if (!self->has_started && ++self->failed_starts == FAILED_STARTS_MAX)
         end_early(self, ENDING_START_FAILED);
-    if (job->is_fatal)
+    if (pending->is_fatal)
         end_early(self, ENDING_ERROR);
     cancel_unneeded(self);
 }
 
-static struct job *pop_ended(struct scheduler *self) {
-    struct job **link = &self->jobs;
+static struct pending_run *pop_ended(struct scheduler *self) {
+    struct pending_run **link = &self->pending_runs;
     while (self->campaign->accepts_any_order && *link != NULL && !(*link)->has_ended)
         link = &(*link)->next;
 
-    struct job *job = *link;
-    if (job == NULL || !job->has_ended)
+    struct pending_run *pending = *link;
+    if (pending == NULL || !pending->has_ended)
         return NULL;
 
-    *link = job->next;
-    self->job_count--;
-    return job;
+    *link = pending->next;
+    self->pending_count--;
+    return pending;
 }
 
 static void execute_all(struct scheduler *self) {
     check_limits(self);
 
-    for (add_jobs(self); self->jobs != NULL; add_jobs(self)) {
+    for (add_runs(self); self->pending_runs != NULL; add_runs(self)) {
         show_progress(self);
-        await_job(self);
+        await_run(self);
         check_limits(self);
 
-        for (struct job *job; (job = pop_ended(self)) != NULL;) {
-            if (job->has_result && !job->is_cancelled)
-                deliver_result(self, job);
-            campaign_run_release(&job->run);
+        for (struct pending_run *pending; (pending = pop_ended(self)) != NULL;) {
+            if (pending->has_result && !pending->is_cancelled)
+                deliver_result(self, pending);
+            campaign_run_release(&pending->run);
         }
     }
 }

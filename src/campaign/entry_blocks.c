@@ -98,7 +98,7 @@ static void add_repeat_instructions(struct document *document, const struct resu
     struct trace_header effective = entry->record->header;
     const struct trace_header *header = &effective;
     if (entry->record->state.has_new_timers)
-        effective.elect.timers = entry->record->state.elect.timers;
+        effective.cluster.timers = entry->record->state.cluster.timers;
 
     if (entry->scenario_operand == NULL && entry->repeat_command[0] == '\0') {
         reproduce_add_recorded(document, entry->record);
@@ -133,7 +133,7 @@ void entry_blocks_add_section(struct document *document, const struct results *r
 
     document->marks_new_blocks_minor = entry->exit_code == EXIT_PASS;
     document_add(document, BLOCK_HEADING, "%s", entry->name);
-    sections_add_broken_rules(document, record->header.elect.broken_rules);
+    sections_add_broken_rules(document, record->header.cluster.broken_rules);
     add_verdict(document, entry);
     sections_add_metrics_line(document, &entry->summary, &record->header);
     add_store_metrics(document, BLOCK_PARAGRAPH, entry);

@@ -1,11 +1,11 @@
-/* Job execution, shared by all executors. */
+/* The execution of a run, shared by all executors. */
 #include "campaign/executor.h"
 
 #include "campaign/campaign.h"
 #include "campaign/run.h"
 #include "campaign/scratch.h"
 
-void job_execute(struct job *self) {
+void pending_run_execute(struct pending_run *self) {
     const struct campaign *campaign = self->campaign;
     struct campaign_run *run = &self->run;
 

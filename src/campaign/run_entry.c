@@ -82,7 +82,7 @@ void run_failure_describe(const struct run_failure *failure, const struct run_sp
             text_appendf(out, "failed at %s: ", compact_timestamp(event->t_us).data);
 
         struct text statement = text_local(RUN_LINE_BYTES);
-        event_append_statement(event->statement, &spec->header.elect.timers, &statement);
+        event_append_statement(event->statement, &spec->header.cluster.timers, &statement);
         text_appendf(out, "%s", statement.data);
         return;
     }
@@ -280,8 +280,8 @@ static void write_setup(const struct run_spec *spec, struct writer *out) {
 
     writer_put(out, "file", spec->source_name);
     writer_put(out, "engine", engine_name(header->engine));
-    writer_put(out, "nodes", header->elect.nodes);
-    writer_put(out, "quorum", quorum_table[header->elect.policy].name);
+    writer_put(out, "nodes", header->cluster.node_count);
+    writer_put(out, "quorum", quorum_table[header->cluster.policy].name);
     if (header->subject->runs_command)
         writer_put(out, "program", header->programs.command);
 }

@@ -81,7 +81,8 @@ static void save_log(const struct engine *engine, uint8_t node, const char *dir)
 }
 
 void scratch_save_logs(const struct run_spec *spec, const struct engine *engine) {
-    for (uint8_t node = 0; node < spec->header.elect.nodes && spec->scratch_log_dir != NULL; node++)
+    for (uint8_t node = 0; node < spec->header.cluster.node_count && spec->scratch_log_dir != NULL;
+         node++)
         save_log(engine, node, spec->scratch_log_dir);
 }
 

@@ -9,7 +9,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/elect.h"
 #include "core/election/quorum.h"
 #include "core/election/rules.h"
@@ -33,12 +33,12 @@ static const char *scenario_name(const struct trace_header *header) {
 }
 
 static void print_programs_header(FILE *out, const struct trace_header *header) {
-    const struct elect_config *elect = &header->elect;
-    print(out, "%s: %d nodes, ", scenario_name(header), elect->nodes);
+    const struct cluster_config *cluster = &header->cluster;
+    print(out, "%s: %d nodes, ", scenario_name(header), cluster->node_count);
     if (header->programs.command[0] != '\0')
         print(out, "each `%s`, ", header->programs.command);
     print(out, "engine %s, seed %" PRIu64 ", hop %s\n", engine_name(header->engine), header->seed,
-          short_duration(elect->timers.hop_us).data);
+          short_duration(cluster->timers.hop_us).data);
 
     if (!set_is_empty(header->programs.voters))
         print(out, "voters: %s\n", short_names(header->programs.voters).data);
@@ -50,12 +50,12 @@ static void print_programs_header(FILE *out, const struct trace_header *header) 
 }
 
 static void print_election_header(FILE *out, const struct trace_header *header) {
-    const struct elect_config *elect = &header->elect;
-    const struct timers *timers = &elect->timers;
-    const char *meaning = elect->policy == QUORUM_ACTIVE ? " (a majority of the live nodes)" : "";
+    const struct cluster_config *cluster = &header->cluster;
+    const struct timers *timers = &cluster->timers;
+    const char *meaning = cluster->policy == QUORUM_ACTIVE ? " (a majority of the live nodes)" : "";
     print(out, "%s: %d nodes, quorum %s%s, engine %s, seed %" PRIu64 "\n", scenario_name(header),
-          elect->nodes, quorum_table[elect->policy].name, meaning, engine_name(header->engine),
-          header->seed);
+          cluster->node_count, quorum_table[cluster->policy].name, meaning,
+          engine_name(header->engine), header->seed);
     print(out,
           "heartbeat %s, lease %s, vote timeout %s, pre-vote interval %s, hop %s, hop timeout %s\n",
           short_time(timers->heartbeat_us).data, short_time(timers->lease_us).data,
@@ -63,7 +63,7 @@ static void print_election_header(FILE *out, const struct trace_header *header) 
           short_time(timers->hop_us).data, short_time(timers->hop_timeout_us).data);
 
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        if (rule_is_broken(elect->broken_rules, rule))
+        if (rule_is_broken(cluster->broken_rules, rule))
             print(out, "broken on purpose: %s (%s)\n", rule_table[rule].name,
                   rule_table[rule].change);
     }
@@ -198,7 +198,7 @@ static void print_event(struct event_printer *self, const struct event *event) {
     if (event->kind == EVENT_COMMAND)
         describe_command(self, event->command, &text);
     else
-        event_describe(event, &self->header->elect, &text);
+        event_describe(event, &self->header->cluster, &text);
 
     if (text.length > 0)
         print_line(&self->sink, event->t_us, text.data);
@@ -214,7 +214,7 @@ static void print_if_selected(struct event_printer *self, const struct event *ev
     if (self->level != PRINT_QUIET && describe->narrate_event != NULL &&
         describe->narrate_event(&self->sink, &self->state, event))
         return;
-    if (self->level != PRINT_VERBOSE && is_routine(event, &self->header->elect.timers))
+    if (self->level != PRINT_VERBOSE && is_routine(event, &self->header->cluster.timers))
         return;
 
     if (!is_redundant(self, event))
@@ -229,14 +229,14 @@ static void print_vote(const struct event_printer *self, const struct event *fol
         state_named_leader(state, follow->node, follow->t_us) != NODE_NONE)
         return;
 
-    const bool votes = state->subject->has_known_rules && state->elect.policy != QUORUM_NONE;
+    const bool votes = state->subject->has_known_rules && state->cluster.policy != QUORUM_NONE;
     print_quote(self, follow->t_us, follow->node,
                 text_temp(votes ? "I vote for %s." : "I follow %s.", node_name(follow->leader)));
 }
 
 /* Prints a line for each unpaused node whose known leader has changed. */
 static void print_leader_changes(struct event_printer *self, int64_t now_us) {
-    for (uint8_t node = 0; node < self->state.elect.nodes; node++) {
+    for (uint8_t node = 0; node < self->state.cluster.node_count; node++) {
         const uint8_t leader = state_named_leader(&self->state, node, now_us);
         if (leader == self->reported_leader[node] || self->state.node[node].paused)
             continue;

@@ -145,7 +145,7 @@ static const char *effect_on_nodes(const struct command *command) {
 
 static bool is_for_all(const struct command *command, const struct trace_header *header) {
     return command_info_of(command)->shape == SHAPE_NODES &&
-           set_equal(command->nodes, set_all(header->elect.nodes));
+           set_equal(command->nodes, set_all(header->cluster.node_count));
 }
 
 void caption_append_command(const struct command *command, const struct trace_header *header,
@@ -181,7 +181,7 @@ void caption_describe_command(const struct command *command, const struct comman
     } else if (command->kind == COMMAND_CUSTOM) {
         report->caption(command, context, out);
     } else if (command->kind == COMMAND_PARTITION) {
-        explain_partition(command, leader, set_all(header->elect.nodes), out);
+        explain_partition(command, leader, set_all(header->cluster.node_count), out);
     } else if (command_affects_links(command)) {
         explain_links(command, leader, out);
     } else if (command->kind == COMMAND_REVIVE && !set_is_empty(set_union(wiped, restored))) {

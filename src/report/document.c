@@ -11,7 +11,7 @@
 enum { FORMATTED_BYTES = 16384 };
 
 /* Splits the text of a block at its tabs.  Code and quotes are always a single cell. */
-static void find_cells(struct block *block) {
+static void split_cells(struct block *block) {
     for (int i = 0; i < BLOCK_CELLS_MAX; i++)
         block->cell[i] = "";
 
@@ -70,7 +70,7 @@ void document_add_text(struct document *self, enum block_kind kind, enum tone to
     block->tone = tone;
     block->is_minor = self->marks_new_blocks_minor;
     memcpy(block->text, text, bytes);
-    find_cells(block);
+    split_cells(block);
 
     struct block **link = self->last != NULL ? &self->last->next : &self->first;
     *link = block;

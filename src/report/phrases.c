@@ -52,8 +52,8 @@ static const struct report_phrases defaults = {
 };
 
 void phrases_describe_nodes(const struct trace_header *header, const char *name, struct text *out) {
-    text_appendf(out, "This test ran %d node%s of %s%s", header->elect.nodes,
-                 plural(header->elect.nodes),
+    text_appendf(out, "This test ran %d node%s of %s%s", header->cluster.node_count,
+                 plural(header->cluster.node_count),
                  header->subject->speaks_node_protocol ? "the program " : "", name);
     text_append(out, header->engine == ENGINE_THREADS ? " on one machine, in real time."
                                                       : " in a simulation.");
@@ -93,7 +93,7 @@ struct report_phrases phrases_of(const struct trace_header *header) {
     for (enum property property = 0; property < PROPERTY_COUNT; property++)
         self.check[property] = property_info(property)->help;
 
-    self.setting[SETTING_QUORUM] = explain_quorum(header->elect.policy);
+    self.setting[SETTING_QUORUM] = explain_quorum(header->cluster.policy);
     if (!header->subject->has_known_rules)
         self.setting[SETTING_RING] = NULL;
 
@@ -104,7 +104,7 @@ struct report_phrases phrases_of(const struct trace_header *header) {
 
 void phrases_append_broken_rules(const struct trace_header *header, struct text *out) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        if (rule_is_broken(header->elect.broken_rules, rule))
+        if (rule_is_broken(header->cluster.broken_rules, rule))
             text_appendf(out, ", with the rule %s switched off", rule_table[rule].name);
     }
 }

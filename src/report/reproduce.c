@@ -187,7 +187,7 @@ static void add_step(struct document *document, struct step_due due, const char 
 
 static void add_steps(struct document *document, const struct scenario *scenario,
                       const struct trace_header *header) {
-    const struct timers *timers = &header->elect.timers;
+    const struct timers *timers = &header->cluster.timers;
     struct step_due due = {};
     document_add(document, BLOCK_PARAGRAPH, "Each step begins when the one before it is done.");
     document_add(document, BLOCK_LOG, ">When\tStep");
@@ -197,7 +197,7 @@ static void add_steps(struct document *document, const struct scenario *scenario
         struct text written = text_local(600), statement = text_local(600);
         const bool is_skipped = line->is_built_in_only && !header->subject->has_known_rules;
         int64_t us = timers_duration_us(timers, line->time);
-        if (!scenario_line_applies(line, header->elect.nodes))
+        if (!scenario_line_applies(line, header->cluster.node_count))
             continue;
 
         /* As in scenario/runner.c, only a real-time run waits for a skipped line, and then for an
@@ -232,7 +232,7 @@ static struct scenario *with_absolute_durations(const struct scenario *scenario,
         return NULL;
 
     *copy = *scenario;
-    scenario_resolve_durations(copy, &header->elect.timers);
+    scenario_resolve_durations(copy, &header->cluster.timers);
     return copy;
 }
 

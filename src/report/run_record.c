@@ -228,7 +228,7 @@ static void update_nodes(struct run_record *self, int64_t now_us) {
         return;
     }
 
-    for (uint8_t node = 0; node < self->header.elect.nodes; node++) {
+    for (uint8_t node = 0; node < self->header.cluster.node_count; node++) {
         const enum lane_state state = run_record_lane_state(self, node, now_us);
         const uint32_t term = state == LANE_LEADER ? self->state.node[node].lease_term : 0;
         timeline_begin_interval(&self->timeline, node,

@@ -63,7 +63,7 @@ void sections_add_run_title(struct document *document, const struct trace_header
 
     text_appendf(&title, "%s", phrases.name);
     sections_add_title(document, title.data, phrases.description);
-    sections_add_broken_rules(document, header->elect.broken_rules);
+    sections_add_broken_rules(document, header->cluster.broken_rules);
 }
 
 enum tone sections_verdict_tone(int exit_code) {
@@ -299,7 +299,7 @@ void sections_add_actions(struct document *document, const struct run_record *re
             caption_describe_command(command, run_record_context(record, i), &record->header,
                                      &effect);
         } else {
-            event_describe(&action[i], &record->header.elect, &description);
+            event_describe(&action[i], &record->header.cluster, &description);
         }
 
         if (action[i].kind == EVENT_VIOLATION && action[i].property < PROPERTY_COUNT)

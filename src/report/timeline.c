@@ -20,7 +20,7 @@ void timeline_init(struct timeline *self, const struct trace_header *header) {
     self->header = header;
     self->bin_us = FIRST_BIN_US;
     self->term_name = "term";
-    self->names.count = header->elect.nodes;
+    self->names.count = header->cluster.node_count;
     for (uint8_t node = 0; node < self->names.count; node++)
         text_copy(self->names.name[node], NAME_BYTES, node_name(node));
 }

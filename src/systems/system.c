@@ -329,7 +329,7 @@ static void tick(struct system *self) {
     const bool ends_second = self->next_tick_us % US_PER_S < WRITE_INTERVAL_US;
 
     /* The clients that must start a read now. */
-    const struct node_set reads = workload_next_reads(&self->workload);
+    const struct node_set reads = workload_begin_reads(&self->workload);
 
     /* Clients write once no member is starting, and always after READY.  There are no guarantees
      * while a cluster forms.  The tick of READY itself is left free for a fault at time 0. */
@@ -963,7 +963,7 @@ static struct system *new_system(const struct trace_header *header,
         .close = close_system,
     };
     self->host.sim.network.kind = &self->kind;
-    self->node_count = header->elect.nodes;
+    self->node_count = header->cluster.node_count;
     self->setup = self->members.setup;
     self->app_leader = NODE_NONE;
 

@@ -28,7 +28,7 @@ static bool is_leaderless(const struct state *state, uint8_t node, int64_t now_u
     if (reports_leader && state_accepted_leader(state, node, now_us) == NODE_NONE)
         return true;
 
-    for (uint8_t other = 0; other < state->elect.nodes; other++) {
+    for (uint8_t other = 0; other < state->cluster.node_count; other++) {
         if (state_status(state, other, now_us) == STATUS_LEADER &&
             set_has(state_component(state, other), node))
             return false;

@@ -31,7 +31,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"
@@ -40,7 +40,7 @@
 
 #include "unit/notation.h"
 
-static struct elect_config config;
+static struct cluster_config config;
 static struct elect node;
 static struct effects effects; /* of the last step */
 static struct rule_set tried_without;
@@ -123,7 +123,7 @@ static inline struct input input_of(const char *text) {
     char *line = text_temp("%s", text);
     struct input input = { .kind = INPUT_TIME,
                            .now_us = next_time(&line),
-                           .membership = { .members = set_all(config.nodes) } };
+                           .membership = { .members = set_all(config.node_count) } };
     struct message *message = &input.message;
     for (const char *word; *(word = next_word(&line)) != '\0';) {
         if (text_equal(word + 1, "'s")) {

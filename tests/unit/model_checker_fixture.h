@@ -34,7 +34,8 @@ static const char *const fault_words[BOUND_COUNT] = {
 };
 
 static inline struct explore_config config_for(struct setup setup) {
-    struct explore_config config = { .elect = { .nodes = setup.nodes, .policy = setup.policy },
+    struct explore_config config = { .cluster = { .node_count = setup.nodes,
+                                                  .policy = setup.policy },
                                      .max_term_spread = EXPLORE_TERMS_MAX,
                                      .queue_capacity = 2,
                                      .ticks = { .hop = setup.hop },
@@ -54,8 +55,8 @@ static inline struct explore_config config_for(struct setup setup) {
         config.bound[kind] = count;
     }
     for (int i = 0; i < 2 && setup.broken[i] != NULL; i++) {
-        config.elect.broken_rules =
-            rule_set_with(config.elect.broken_rules, rule_by_name(setup.broken[i]));
+        config.cluster.broken_rules =
+            rule_set_with(config.cluster.broken_rules, rule_by_name(setup.broken[i]));
     }
     (void)explore_configure(&config, EXPLORE_UNIT_US);
     return config;

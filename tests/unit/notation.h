@@ -6,7 +6,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"
 #include "core/election/timers.h"
@@ -67,9 +67,9 @@ static inline enum message_kind message_by_word(const char *word) {
 }
 
 /* Returns a ring A B C ..., with timers derived from the requested ones. */
-static inline struct elect_config config_of(uint8_t nodes, enum quorum_policy policy,
-                                            struct timers requested) {
-    struct elect_config config = { .policy = policy };
+static inline struct cluster_config config_of(uint8_t nodes, enum quorum_policy policy,
+                                              struct timers requested) {
+    struct cluster_config config = { .policy = policy };
     requested.drift_ppm = DRIFT_PPM_DEFAULT;
     config.timers = timers_derive(nodes, policy, &requested);
     elect_set_ring(&config, (const uint8_t[]){ 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 }, nodes);

@@ -40,8 +40,8 @@ static inline void close_launcher(void) {
 static inline struct trace_header header_of_programs(uint8_t nodes, int64_t hop_us, uint64_t seed) {
     const struct timers requested = { .hop_us = hop_us, .drift_ppm = DRIFT_PPM_DEFAULT };
     struct trace_header header = { .seed = seed, .ring = { 0, 1, 2, 3 } };
-    elect_set_ring(&header.elect, header.ring, nodes);
+    elect_set_ring(&header.cluster, header.ring, nodes);
     header.subject = &subject_program;
-    header.elect.timers = timers_derive(nodes, QUORUM_NONE, &requested);
+    header.cluster.timers = timers_derive(nodes, QUORUM_NONE, &requested);
     return header;
 }

@@ -16,7 +16,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"
@@ -143,10 +143,10 @@ static inline void show(const char *kinds) {
 }
 
 /* Initializes the simulator at time 0, before any node has started. */
-static inline void prepare(struct elect_config config, uint64_t seed) {
+static inline void prepare(struct cluster_config config, uint64_t seed) {
     memset(&sim, 0x5a, sizeof sim); /* exposes uninitialized fields */
     sim_init(&sim, &config, seed);
-    state_init(&seen, &(struct trace_header){ .subject = &subject_builtin, .elect = config });
+    state_init(&seen, &(struct trace_header){ .subject = &subject_builtin, .cluster = config });
     actual_trace = NULL;
     on_event = NULL;
     show("");
@@ -168,7 +168,7 @@ static inline void run_for(int64_t us) {
 
 static inline void command(const char *text) {
     struct command parsed;
-    if (!command_parse(text, sim.network.config.nodes, &parsed))
+    if (!command_parse(text, sim.network.config.node_count, &parsed))
         fail_msg("what is `%s`?", text);
     sim_command(&sim, &parsed, &sink);
 }
@@ -185,7 +185,7 @@ static inline void expect_trace(const char *expected, const char *file, int line
         if (*rest == '\0') {
             run_until(t_us);
             text_appendf(actual_trace, "%s\n", ms_of(t_us).data);
-        } else if (command_parse(rest, sim.network.config.nodes, &parsed)) {
+        } else if (command_parse(rest, sim.network.config.node_count, &parsed)) {
             run_until(t_us);
             command(rest);
         }
@@ -205,7 +205,7 @@ static inline bool leads(uint8_t node) {
 
 /* Returns the first node that leads, or NODE_NONE. */
 static inline uint8_t leader(void) {
-    for (uint8_t node = 0; node < sim.network.config.nodes; node++) {
+    for (uint8_t node = 0; node < sim.network.config.node_count; node++) {
         if (leads(node))
             return node;
     }
@@ -215,7 +215,7 @@ static inline uint8_t leader(void) {
 /* Returns the leader if every running node follows it. */
 static inline uint8_t agreed(void) {
     const uint8_t first = leader();
-    for (uint8_t node = 0; node < sim.network.config.nodes && first != NODE_NONE; node++) {
+    for (uint8_t node = 0; node < sim.network.config.node_count && first != NODE_NONE; node++) {
         const int64_t now_us = network_local_us(&sim.network, node);
         if (!network_is_running(&sim.network, node))
             continue;

@@ -54,10 +54,10 @@ static inline struct trace_header header_of(uint8_t nodes, enum quorum_policy po
                                    .seed = 42 };
     for (uint8_t i = 0; i < nodes; i++)
         header.ring[i] = i;
-    elect_set_ring(&header.elect, header.ring, nodes);
-    header.elect.policy = policy;
+    elect_set_ring(&header.cluster, header.ring, nodes);
+    header.cluster.policy = policy;
     requested.drift_ppm = DRIFT_PPM_DEFAULT;
-    header.elect.timers = timers_derive(nodes, policy, &requested);
+    header.cluster.timers = timers_derive(nodes, policy, &requested);
     return header;
 }
 
@@ -151,7 +151,7 @@ static inline void wait_for(const char *expected) {
 
 static inline void submit(const char *text) {
     struct command command;
-    assert_true(command_parse(text, ring.elect.nodes, &command));
+    assert_true(command_parse(text, ring.cluster.node_count, &command));
     cluster_submit(cluster, &command, 1);
 }
 
@@ -160,7 +160,7 @@ static inline uint8_t leader(void) {
 }
 
 static inline bool all_agree(void) {
-    return state_agreed_leader(&ring, set_all(ring.elect.nodes), event.t_us) != NODE_NONE;
+    return state_agreed_leader(&ring, set_all(ring.cluster.node_count), event.t_us) != NODE_NONE;
 }
 
 static inline void sleep_ms(int64_t ms) {

@@ -21,7 +21,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"
@@ -44,11 +44,12 @@ static struct {
     uint32_t version; /* of the active list */
 } trace;
 
-static inline void trace_begin(struct elect_config config, void (*put)(const struct event *)) {
+static inline void trace_begin(struct cluster_config config, void (*put)(const struct event *)) {
     memset(&trace, 0, sizeof trace);
-    trace.header =
-        (struct trace_header){ .subject = &subject_builtin, .engine = ENGINE_SIM, .elect = config };
-    for (uint8_t i = 0; i < config.nodes; i++)
+    trace.header = (struct trace_header){ .subject = &subject_builtin,
+                                          .engine = ENGINE_SIM,
+                                          .cluster = config };
+    for (uint8_t i = 0; i < config.node_count; i++)
         trace.header.ring[i] = i;
     trace.put = put;
     trace.version = 1;
@@ -56,8 +57,9 @@ static inline void trace_begin(struct elect_config config, void (*put)(const str
 
 /* Starts a trace of three external programs. */
 static inline void trace_begin_programs(void (*put)(const struct event *)) {
-    trace_begin((struct elect_config){ .nodes = 3, .policy = QUORUM_NONE, .timers.hop_us = MS(5) },
-                put);
+    trace_begin(
+        (struct cluster_config){ .node_count = 3, .policy = QUORUM_NONE, .timers.hop_us = MS(5) },
+        put);
     trace.header.subject = &subject_program;
 }
 
@@ -165,7 +167,7 @@ static inline void put_votes(const struct event *lease, int64_t vote_until_us) {
     heartbeat.id = ++trace.last_id;
     heartbeat.message = MESSAGE_HEARTBEAT;
     heartbeat.from = heartbeat.origin = lease->node;
-    heartbeat.to = trace.header.elect.next[lease->node];
+    heartbeat.to = trace.header.cluster.next[lease->node];
     heartbeat.term = lease->term;
     heartbeat.sent_us = trace.now_us;
     trace.put(&heartbeat);
@@ -202,7 +204,7 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
         { "wakes", EVENT_ALARM },        { "drops", EVENT_DROP },
         { "fails", EVENT_ERROR },        { "stores", EVENT_STORE },
     };
-    const struct elect_config *config = &trace.header.elect;
+    const struct cluster_config *config = &trace.header.cluster;
     size_t row = 0;
     while (!is_verb(verb, verbs[row].verb)) {
         if (++row == COUNT_OF(verbs))
@@ -265,7 +267,7 @@ static inline const char *consume_time(const char *line) {
 static inline void put_line(const char *text) {
     struct event event = blank_event(EVENT_COMMAND, NODE_NONE);
     int64_t vote_until_us;
-    if (command_parse(text, trace.header.elect.nodes, &event.command)) {
+    if (command_parse(text, trace.header.cluster.node_count, &event.command)) {
         trace.put(&event);
         return;
     }

@@ -20,7 +20,8 @@ enum { VIOLATIONS_MAX = NODES_MAX * (NODES_MAX - 1) / 2 + 8 };
 
 struct violations {
     int64_t now_us;
-    int64_t next_check_us; /* 1 us after the earliest deadline passed to violations_is_overdue() */
+    int64_t
+        next_check_us; /* 1 us after the earliest deadline passed to violations_check_deadline() */
     int count;
     struct violation items[VIOLATIONS_MAX];
 };
@@ -33,7 +34,7 @@ struct text violations_add(struct violations *self, enum property property, cons
 /* Returns true if the deadline, which may be TIME_NEVER, has passed.  Otherwise records it in
  * next_check_us, so that the run checks again in time.  All deadline checks must use this
  * function. */
-static inline bool violations_is_overdue(struct violations *self, int64_t deadline_us) {
+static inline bool violations_check_deadline(struct violations *self, int64_t deadline_us) {
     if (self->now_us > deadline_us)
         return true;
 

@@ -5,13 +5,14 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 
-/* Appends a sentence such as "B votes for A in term 1 (valid for 270 ms)".  elect->timers is used
+/* Appends a sentence such as "B votes for A in term 1 (valid for 270 ms)".  cluster->timers is used
  * to format expectations.  elect->broken is used to omit checks that --break has disabled. */
-void event_describe(const struct event *event, const struct elect_config *elect, struct text *out);
+void event_describe(const struct event *event, const struct cluster_config *cluster,
+                    struct text *out);
 
 /* Appends the node's first-person announcement of the event, such as "I am the leader!".  Appends
  * nothing if the node's status is unchanged.  Returns false for events that nodes do not

@@ -32,7 +32,7 @@
 
 #include "core/base/node.h"
 #include "core/election/membership.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/election/reasons.h"
 #include "core/election/timers.h"
@@ -144,14 +144,14 @@ struct effects {
  * `hop_start`, which must differ between incarnations so that stale acknowledgements match nothing.
  * With `--break stable-storage`, `out` receives one EFFECT_PERSIST.  Otherwise `out` is empty.
  */
-void elect_start(struct elect *self, const struct elect_config *config, uint8_t id,
+void elect_start(struct elect *self, const struct cluster_config *config, uint8_t id,
                  struct hard_state hard_state, uint32_t hop_start, int64_t now_us,
                  struct effects *out);
 
 /* Applies rule 6, the input, rule 5 and rule 1, in that order, and overwrites *out with the
  * effects.  Every input is valid in every state.  The term never decreases, except with `--break
  * term-order`. */
-void elect_step(struct elect *self, const struct elect_config *config, const struct input *input,
+void elect_step(struct elect *self, const struct cluster_config *config, const struct input *input,
                 struct effects *out);
 
 /* Handles an acknowledgement like elect_step(), but without applying rules 6, 5 and 1. */
@@ -160,16 +160,16 @@ void elect_handle_ack(struct elect *self, const struct timers *timers, const str
 
 /* Returns when to next call elect_step() with INPUT_TIME; the time may be in the past.  An early
  * call is harmless.  Each step handles one timed-out hop, so call this again after each step. */
-int64_t elect_deadline_us(const struct elect *self, const struct elect_config *config);
+int64_t elect_deadline_us(const struct elect *self, const struct cluster_config *config);
 
 /* Returns when rule 1, 5 or 6 is next due: elect_deadline_us() without the hop timeouts. */
-int64_t elect_role_deadline_us(const struct elect *self, const struct elect_config *config);
+int64_t elect_role_deadline_us(const struct elect *self, const struct cluster_config *config);
 /* Returns when a follower starts its next pre-vote, unless it votes first (rule 1). */
-int64_t elect_pre_vote_deadline_us(const struct elect *self, const struct elect_config *config);
+int64_t elect_pre_vote_deadline_us(const struct elect *self, const struct cluster_config *config);
 /* Returns how long before its vote expires node `id` may support a pre-vote from `origin` (rule 2).
  * For a follower and a higher-priority origin on the ring, this is (nodes - 1) * hop_us, one round
  * without the old leader.  Otherwise, and with QUORUM_NONE, it is 0. */
-int64_t elect_pre_vote_grace_us(const struct elect_config *config, uint8_t id, enum role role,
+int64_t elect_pre_vote_grace_us(const struct cluster_config *config, uint8_t id, enum role role,
                                 uint8_t origin, bool direct);
 /* Returns the current acknowledgement timeout: hop_timeout_us, with backoff on slow links (rule
  * 7). */
@@ -192,7 +192,7 @@ static inline bool elect_accepts_leader(const struct elect *self, uint8_t leader
 }
 
 /* Asserts the invariants of every reachable state. */
-void elect_check_invariants(const struct elect *self, const struct elect_config *config);
+void elect_check_invariants(const struct elect *self, const struct cluster_config *config);
 
 /* Sets the ring order.  `order` must be a permutation of [0, nodes). */
-void elect_set_ring(struct elect_config *config, const uint8_t *order, uint8_t nodes);
+void elect_set_ring(struct cluster_config *config, const uint8_t *order, uint8_t nodes);

@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 
 struct write_schedule {
     int64_t next_us; /* local clock; TIME_DISTANT_PAST: as soon as the node leads */
@@ -27,7 +27,7 @@ struct leader_write {
 void leader_write_init(struct write_schedule *self);
 /* Returns true if the node leads and a write is due at now_us.  Then *out is that write, and the
  * next one is scheduled.  The writes of each term are numbered from 1. */
-bool leader_write_step(struct write_schedule *self, const struct elect_config *config,
+bool leader_write_step(struct write_schedule *self, const struct cluster_config *config,
                        const struct elect *elect, int64_t now_us, struct leader_write *out);
 /* Returns when to next call leader_write_step(), or TIME_NEVER if the node is not the leader. */
 int64_t leader_write_deadline_us(const struct write_schedule *self, const struct elect *elect,

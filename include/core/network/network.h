@@ -13,7 +13,7 @@
 #include "core/base/rng.h"
 #include "core/base/time.h"
 #include "core/election/membership.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/elect.h"
 #include "core/election/leader_write.h"
 #include "core/election/message.h"
@@ -56,7 +56,7 @@ struct network_node {
 enum { NETWORK_WRITES_MAX = 32 }; /* writes in flight; beyond this, the oldest arrives early */
 
 struct network {
-    struct elect_config config;
+    struct cluster_config config;
     /* Borrowed; set these before the first start. */
     const struct node_kind *kind;
     struct rng *rng;         /* for message faults; may be NULL while there are none */
@@ -83,7 +83,7 @@ struct network {
 };
 
 /* Initializes a network of built-in election nodes, all down, at time 0. */
-void network_init(struct network *self, const struct elect_config *config);
+void network_init(struct network *self, const struct cluster_config *config);
 
 /* ---- for drivers ---- */
 

@@ -9,7 +9,7 @@
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/scenario/anchor.h"
 #include "core/scenario/condition.h"
 #include "core/trace/command.h"
@@ -81,7 +81,7 @@ extern const char *const statement_context_help[][2];
 
 /* The context for resolving selectors.  `leader` and `anchor` may be NODE_NONE. */
 struct selector_context {
-    const struct elect_config *elect;
+    const struct cluster_config *cluster;
     uint8_t leader; /* for `leader` */
     uint8_t anchor; /* for `next`, `others`, `minority`, `majority`: see scenario/anchor.h */
     struct node_set followers; /* `follower` is one of these; see selector_follower_candidates() */

@@ -9,7 +9,7 @@
 
 #include "core/base/node.h"
 #include "core/base/rng.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/reasons.h"
 #include "core/network/frame.h"
 #include "core/network/network.h"
@@ -46,7 +46,7 @@ struct sim {
 };
 
 /* Initializes the simulator at time 0, with all nodes down.  Do not copy or move it afterwards. */
-void sim_init(struct sim *self, const struct elect_config *config, uint64_t seed);
+void sim_init(struct sim *self, const struct cluster_config *config, uint64_t seed);
 
 /* Starts all nodes, then collects their first responses.  Here and below, events go to `sink`. */
 void sim_start(struct sim *self, struct event_sink *sink);

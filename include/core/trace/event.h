@@ -6,7 +6,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/election/reasons.h"
 #include "core/election/timers.h"

@@ -6,7 +6,7 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/trace/event.h"
 #include "core/trace/kinds.h"
@@ -58,7 +58,7 @@ struct trace_header {
     uint64_t seed;
     uint8_t ring[NODES_MAX]; /* the nodes in ring order */
     const struct subject *subject;
-    struct elect_config elect;
+    struct cluster_config cluster;
     struct program_config programs;
     int64_t max_downtime_us; /* 0: unchecked */
     bool has_unknown_fields; /* read from a trace with header fields that no subject defines */

@@ -12,7 +12,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/trace/availability.h"
 #include "core/trace/busy.h"
@@ -129,8 +129,8 @@ struct state {
     bool responds_synchronously;   /* each program responds to one input before it gets the next */
     bool forwards_resign;          /* `resign` is sent to the program, which may ignore it */
     char leader_sends[EVENT_WORD_BYTES]; /* --set leader-sends, or "" */
-    struct elect_config elect;
-    bool has_new_timers;     /* elect.timers differ from the header's */
+    struct cluster_config cluster;
+    bool has_new_timers;     /* cluster.timers differ from the header's */
     int64_t wait_timeout_us; /* see header_wait_timeout_us() */
     uint64_t event_count;    /* applied so far */
     int64_t now_us;          /* time of the last event */

@@ -39,7 +39,7 @@ struct subject {
 
     /* The subject uses the rules and timers of election/: the voters and the quorum size are known,
      * every lease is backed by votes that expire, and steps can be explained and predicted.
-     * Otherwise only the node count, ring and hop of its elect_config are real: the other timers
+     * Otherwise only the node count, ring and hop of its cluster_config are real: the other timers
      * are just units for scenarios, and the policy is QUORUM_NONE. */
     bool has_known_rules;
     /* A leader with a term and no lease is assumed to need a majority to commit, as in Raft. */

@@ -10,7 +10,7 @@
 
 #include <stdint.h>
 
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/trace/property.h"
 
 /* symbol, setting name, default, help */
@@ -68,8 +68,8 @@ enum reduction {
 };
 
 struct explore_config {
-    struct elect_config elect;  /* for node programs, only elect.nodes is used */
-    uint8_t bound[BOUND_COUNT]; /* 0..BOUND_MAX */
+    struct cluster_config cluster; /* for node programs, only cluster.node_count is used */
+    uint8_t bound[BOUND_COUNT];    /* 0..BOUND_MAX */
     uint8_t queue_capacity; /* in messages: of a paused node, or of a link between node programs */
     union {
         uint8_t max_term_spread; /* built-in election: maximum difference between terms */
@@ -116,10 +116,10 @@ static inline bool explore_checks_property(const struct explore_config *self,
 
 struct elect;
 
-/* Derives the rest of the config from ticks, has_drift, elect.nodes, elect.policy and elect.broken.
- * For a search, unit_us is EXPLORE_UNIT_US.  A replay uses a larger value to get readable times;
- * with drift, it must be a multiple of EXPLORE_UNIT_US.  Returns false if a timer exceeds 250 units
- * or ticks.hop > DELAY_TICKS_MAX. */
+/* Derives the rest of the config from ticks, has_drift, cluster.node_count, cluster.policy and
+ * cluster.broken_rules.  For a search, unit_us is EXPLORE_UNIT_US.  A replay uses a larger value to
+ * get readable times; with drift, it must be a multiple of EXPLORE_UNIT_US.  Returns false if a
+ * timer exceeds 250 units or ticks.hop > DELAY_TICKS_MAX. */
 bool explore_configure(struct explore_config *self, int64_t unit_us);
 
 /* Returns the number of initial states, or UINT64_MAX on overflow.  explore_run() needs fewer than

@@ -14,6 +14,6 @@ struct model_request {
     bool should_shrink;
 };
 
-/* Derives the timers of the built-in election for config.elect.nodes.  Returns ERR_USAGE if the
- * timers are too long or unsafe, or if there are too many initial states. */
+/* Derives the timers of the built-in election for config.cluster.node_count.  Returns ERR_USAGE if
+ * the timers are too long or unsafe, or if there are too many initial states. */
 enum err model_request_configure(struct model_request *self, struct err_info *info);

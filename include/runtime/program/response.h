@@ -76,4 +76,4 @@ struct silence {
  * program, the limit is `timeout_ns`.  An active program may be slowed by a busy machine, so its
  * limit is several times longer, unless it has already used timeout_ns / 2 of CPU time.  Call about
  * once a second. */
-bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns);
+bool silence_check_timeout(struct silence *self, const struct process *process, int64_t timeout_ns);

@@ -16,21 +16,21 @@
     "machine"
 
 /* The shell commands that a member runs.  member.c describes each. */
-enum member_job {
-    JOB_START,
-    JOB_AGENT,
-    JOB_STATE,
-    JOB_SETTINGS,
-    JOB_WRITE, /* from here on, only for members with a client */
-    JOB_READ,
-    JOB_LOOKUP,
-    JOB_REPLICA,
-    JOB_FRESH_CLIENT, /* only beside the external client */
-    JOB_COUNT
+enum member_verb {
+    MEMBER_VERB_START,
+    MEMBER_VERB_AGENT,
+    MEMBER_VERB_STATE,
+    MEMBER_VERB_SETTINGS,
+    MEMBER_VERB_WRITE, /* from here on, only for members with a client */
+    MEMBER_VERB_READ,
+    MEMBER_VERB_LOOKUP,
+    MEMBER_VERB_REPLICA,
+    MEMBER_VERB_FRESH_CLIENT, /* only beside the external client */
+    MEMBER_VERB_COUNT
 };
 
 /* Creates the sandbox described by the environment and forks its init process.  Exits with the
- * status of JOB_START.  If it cannot start, the last line on stderr gives the reason. */
+ * status of MEMBER_VERB_START.  If it cannot start, the last line on stderr gives the reason. */
 [[noreturn]] void member_main(void);
 
 /* Delay before a service instance that has exited is restarted. */
@@ -63,13 +63,13 @@ extern const char *const member_pattern_variables[WORK_ENDS + 1];
 /* The list for redact_inherit(). */
 #define MEMBER_SECRETS_VARIABLE "RINGLEADER_SECRETS"
 /* Lists the commands that the user supplied instead of an adapter.  Each item is a name from
- * member_job_variables, or MEMBER_USER_INSTANCE for a service instance. */
-#define MEMBER_USER_JOBS_VARIABLE "RINGLEADER_USER_JOBS"
+ * member_verb_variables, or MEMBER_USER_INSTANCE for a service instance. */
+#define MEMBER_USER_VERBS_VARIABLE "RINGLEADER_USER_VERBS"
 #define MEMBER_USER_INSTANCE "instance"
 
 /* Special values for the delay in a `disk` request to the init process. */
 enum { DISK_FAILS = -1, DISK_FULL = -2 };
-/* The adapter's verb for each job. */
-extern const char *const member_job_verbs[JOB_COUNT];
-/* The environment variables that pass the shell command of each job. */
-extern const char *const member_job_variables[JOB_COUNT];
+/* The word that selects each verb on an adapter's command line. */
+extern const char *const member_verb_names[MEMBER_VERB_COUNT];
+/* The environment variables that pass the shell command of each verb. */
+extern const char *const member_verb_variables[MEMBER_VERB_COUNT];

@@ -178,7 +178,7 @@ bool dashboard_shows_lesson(const struct dashboard *d);
 bool dashboard_has_logs(const struct dashboard *d);
 
 /* Returns true if keys may change the cluster.  Otherwise shows the reason as an error. */
-bool dashboard_may_act(struct dashboard *d);
+bool dashboard_require_writable(struct dashboard *d);
 /* Returns the reason why keys may not change the cluster, or NULL if they may. */
 const char *dashboard_readonly_reason(const struct dashboard *d);
 

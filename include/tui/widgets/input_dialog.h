@@ -7,7 +7,7 @@
 #include "tui/widgets/page.h"
 
 /* Opens `page`, a PAGE_INPUT, to edit *edited.  `changed` is called after each edit. */
-void input_open(struct dashboard *d, const struct page *page, struct line *edited,
+void input_open(struct dashboard *d, const struct page *page, struct line_editor *edited,
                 void (*changed)(struct dashboard *d));
 /* Inserts a character.  Returns false if no line is being edited. */
 bool input_insert_char(struct dashboard *d, int code);

@@ -75,4 +75,4 @@ int key_for_node(uint8_t node);
 /* Changes *node according to the pressed key.  A digit selects a node by number, and other keys
  * move to the next or previous node.  If there is no such node, shows an error and returns
  * false. */
-bool key_to_node(struct dashboard *d, uint8_t *node);
+bool key_select_node(struct dashboard *d, uint8_t *node);

@@ -6,20 +6,20 @@
 #include "tui/draw/cells.h"
 #include "tui/model/limits.h"
 
-struct line {
+struct line_editor {
     char text[PROMPT_LINE_BYTES];
     int length, cursor;
 };
 
 /* Replaces the text, and puts the cursor at the end. */
-void line_set(struct line *self, const char *text);
+void line_editor_set(struct line_editor *self, const char *text);
 /* Replaces the characters from offset `from` up to the cursor with `text`.  Does nothing if the
  * result would not fit. */
-void line_replace(struct line *self, int from, const char *text, size_t length);
+void line_editor_replace(struct line_editor *self, int from, const char *text, size_t length);
 
 enum { LINE_NO_ERROR = PROMPT_LINE_BYTES }; /* a position beyond every line */
 
 /* Draws the line after the prompt character `glyph`.  Characters from offset error_at on get the
  * error style.  Returns the offset of the first visible byte. */
-int line_draw(const struct line *self, char glyph, int error_at, struct rect rect,
-              struct cells *cells);
+int line_editor_draw(const struct line_editor *self, char glyph, int error_at, struct rect rect,
+                     struct cells *cells);

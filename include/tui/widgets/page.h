@@ -63,7 +63,7 @@ enum { SHEET_NOT_DRAWN = INT16_MAX }; /* top_max of a sheet that has just been o
 /* Per-sheet state, reset when the sheet closes. */
 struct sheet_state {
     int top, top_max; /* index of the first visible line, and the largest such index */
-    struct line search;
+    struct line_editor search;
 };
 
 /* Installs `set`, zeroes the pages' state and shows the main page. */

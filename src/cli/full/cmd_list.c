@@ -35,7 +35,8 @@
 /* Returns the footnote marker for a scenario that a correct election may fail, or "".  Uses
  * *scenario as scratch space. */
 static const char *footnote_marker(const struct builtin *row, struct scenario *scenario) {
-    const struct trace_header programs = { .subject = &subject_program, .elect.nodes = NODES_MAX };
+    const struct trace_header programs = { .subject = &subject_program,
+                                           .cluster.node_count = NODES_MAX };
     struct statement_error error;
 
     /* With NODES_MAX nodes, the lines may name any node. */

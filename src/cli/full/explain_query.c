@@ -119,7 +119,7 @@ enum err explain_query_execute(const struct history *history, int64_t end_us,
 
     const struct state *last = history_newest_view(history)->state;
     self->history = history;
-    self->nodes = last->elect.nodes;
+    self->nodes = last->cluster.node_count;
     self->end_us = end_us;
     self->is_plain = last->subject->has_known_rules && !query->shows_rules;
     self->out = out;

@@ -148,8 +148,8 @@ static void describe_setup(const struct campaign_run *run, struct text *out) {
     /* The seed reproduces only simulated runs. */
     if (header->engine == ENGINE_SIM)
         text_appendf(out, ", seed %" PRIu64, header->seed);
-    text_appendf(out, ": %d node%s, %s\n", header->elect.nodes, plural(header->elect.nodes),
-                 compact_timestamp(run->result.end_us).data);
+    text_appendf(out, ": %d node%s, %s\n", header->cluster.node_count,
+                 plural(header->cluster.node_count), compact_timestamp(run->result.end_us).data);
 }
 
 /* Returns the time of the first failure, if any.  Otherwise returns the end of the run if an outage

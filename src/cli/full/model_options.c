@@ -128,8 +128,8 @@ static int read_for_programs(const struct options *options, const struct test_re
 
 static int read_for_election(const struct options *options, const struct test_request *test,
                              struct explore_config *out) {
-    out->elect.policy = test->spec.header.elect.policy;
-    out->elect.broken_rules = test->spec.header.elect.broken_rules;
+    out->cluster.policy = test->spec.header.cluster.policy;
+    out->cluster.broken_rules = test->spec.header.cluster.broken_rules;
     out->max_term_spread = (uint8_t)options_number(options, "terms", EXPLORE_TERMS_MAX);
     out->ticks.hop = (uint8_t)options_number(options, "hop-ticks", 0);
     out->ticks.lease = (uint8_t)options_number(options, "lease-ticks", 0);
@@ -142,7 +142,7 @@ static int read_for_election(const struct options *options, const struct test_re
     out->checks_liveness =
         options_has(options, "liveness") ||
         (options_choice_bits(options, "property", 0) >> PROPERTY_RECOVERY & 1) != 0;
-    if (out->checks_liveness && out->elect.policy == QUORUM_NONE)
+    if (out->checks_liveness && out->cluster.policy == QUORUM_NONE)
         return diagnostics_usage_error(
             "test: --set liveness: --quorum none does not guarantee a leader");
 
@@ -157,7 +157,7 @@ int model_options_read(const struct options *options, const struct test_request 
                                        EXPLORE_NODES_MAX);
 
     *out = (struct model_request){
-        .config = { .elect.nodes = (uint8_t)nodes.first,
+        .config = { .cluster.node_count = (uint8_t)nodes.first,
                     .queue_capacity = small_number(options, "channel"),
                     .properties = (uint32_t)options_choice_bits(options, "property", UINT32_MAX) },
         .limits = read_limits(options),

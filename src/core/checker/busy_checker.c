@@ -49,7 +49,7 @@ static struct timed_failure timed_failure_from_violation(const struct monitor *m
     case PROPERTY_FIRST_ELECTION:
         return timed_failure_from_limit(t_us, t_us, OVERDUE_OUTAGE);
     case PROPERTY_STABILITY:
-        return timed_failure_from_limit(monitor->header.elect.timers.vote_timeout_us, t_us,
+        return timed_failure_from_limit(monitor->header.cluster.timers.vote_timeout_us, t_us,
                                         OVERDUE_UNTRACKED);
     case PROPERTY_DOWNTIME_LIMIT:
         if (monitor->state.availability.failovers.leader == NODE_NONE)
@@ -82,7 +82,7 @@ static bool has_lost_quorum(const struct state *state) {
     if (!state->node[0].started)
         return false;
     return set_is_empty(nodes) ||
-           (state->elect.policy == QUORUM_MAJORITY && !state_is_majority(state, nodes));
+           (state->cluster.policy == QUORUM_MAJORITY && !state_is_majority(state, nodes));
 }
 
 static bool is_certain(const struct monitor *monitor, const struct timed_failure *timed) {

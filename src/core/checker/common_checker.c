@@ -160,9 +160,9 @@ static void check_outage(struct monitor *monitor, int64_t now_us) {
         if (outage.length_us <= limit_us || outage.from_us <= monitor->reported_outage_us)
             return;
         deadline_us = outage.from_us + limit_us;
-    } else if (!violations_is_overdue(&monitor->found, deadline_us)) {
+    } else if (!violations_check_deadline(&monitor->found, deadline_us)) {
         /* An outage can also begin without an event, when a lease expires. */
-        (void)violations_is_overdue(&monitor->found, time_plus(now.until_us, limit_us));
+        (void)violations_check_deadline(&monitor->found, time_plus(now.until_us, limit_us));
         return;
     }
 

@@ -34,7 +34,7 @@ static void election_after_event(struct monitor *monitor, const struct event *ev
 static void election_handle_time(struct monitor *monitor, int64_t now_us) {
     (void)now_us;
     if (monitor->liveness.is_enabled &&
-        violations_is_overdue(&monitor->found, monitor->liveness.idle_until_us))
+        violations_check_deadline(&monitor->found, monitor->liveness.idle_until_us))
         liveness_checker_handle_time(monitor);
 }
 
@@ -68,7 +68,7 @@ static struct unchecked election_unchecked(const struct monitor *monitor, int64_
     struct unchecked out = { .custom = NULL };
     if (!liveness->is_enabled) {
         out.reason[PROPERTY_RECOVERY] =
-            state->elect.policy == QUORUM_NONE ? UNCHECKED_NO_QUORUM : UNCHECKED_TIMERS;
+            state->cluster.policy == QUORUM_NONE ? UNCHECKED_NO_QUORUM : UNCHECKED_TIMERS;
         out.reason[PROPERTY_STABILITY] = out.reason[PROPERTY_RECOVERY];
         out.reason[PROPERTY_FIRST_ELECTION] = out.reason[PROPERTY_STABILITY];
     } else if (!had_deadline && set_is_empty(state_availability(state, now_us).leaders)) {

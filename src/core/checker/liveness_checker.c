@@ -24,7 +24,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/elect.h"
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"
@@ -41,11 +41,11 @@
 enum disturbance { ANY_DISTURBANCE, LEADER_CRASHED, LEADER_RESIGNED };
 
 void liveness_checker_init(struct monitor *monitor) {
-    const struct elect_config *elect = &monitor->header.elect;
-    const struct timers *timers = &elect->timers;
+    const struct cluster_config *cluster = &monitor->header.cluster;
+    const struct timers *timers = &cluster->timers;
     const bool is_enabled =
         monitor->header.subject->has_known_rules &&
-        property_applies(PROPERTY_RECOVERY, monitor->header.subject, elect->policy) &&
+        property_applies(PROPERTY_RECOVERY, monitor->header.subject, cluster->policy) &&
         timers_first_violation(timers) == INEQUALITY_COUNT;
     monitor->liveness = (struct liveness_checker){
         .is_enabled = is_enabled,
@@ -55,7 +55,8 @@ void liveness_checker_init(struct monitor *monitor) {
         .recover_us = monitor->header.programs.recover_us,
         .leader_due_us = TIME_NEVER,
         .first_election_deadline_us =
-            is_enabled ? 2 * timers->round_us + elect->nodes * timers->stagger_us : TIME_NEVER,
+            is_enabled ? 2 * timers->round_us + cluster->node_count * timers->stagger_us
+                       : TIME_NEVER,
         .drained_us = TIME_DISTANT_PAST,
         .last_crash_us = TIME_DISTANT_PAST,
     };
@@ -65,7 +66,7 @@ void liveness_checker_init(struct monitor *monitor) {
  * partitions, so that a node's neighbours are its whole group. */
 static struct node_set quorum_group(const struct state *state) {
     const struct node_set running = state_running(state);
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (!set_has(running, i))
             continue;
         const struct node_set group = set_intersect(cuts_two_way_peers(&state->cuts, i), running);
@@ -79,7 +80,7 @@ static struct node_set quorum_group(const struct state *state) {
 /* Returns the nodes that follow `leader`, including itself while its lease is valid. */
 static struct node_set followers_of(const struct state *state, uint8_t leader) {
     struct node_set followers = SET_EMPTY;
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (state_accepted_leader(state, i, state->now_us) == leader)
             followers = set_with(followers, i);
     }
@@ -95,7 +96,7 @@ static bool is_intact(const struct state *state) {
  * bound. */
 static void begin_phase(struct liveness_checker *self, const struct state *state,
                         enum disturbance cause) {
-    const struct timers *timers = &state->elect.timers;
+    const struct timers *timers = &state->cluster.timers;
     /* Under a partial partition, the leader must be stable only within one phase. */
     if (self->is_partial_partition)
         self->stable_leader = NODE_NONE;
@@ -108,7 +109,7 @@ static void begin_phase(struct liveness_checker *self, const struct state *state
     if (state->link_faults != 0)
         return;
 
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (!state_drift_is_allowed(state, i))
             return;
     }
@@ -128,7 +129,7 @@ static void begin_phase(struct liveness_checker *self, const struct state *state
         self->bound_us = timers_recovery_us(timers);
 
     /* Queued membership changes are applied one at a time, with a delay between them. */
-    if (state->elect.policy == QUORUM_ACTIVE) {
+    if (state->cluster.policy == QUORUM_ACTIVE) {
         const int changes = set_count(state->joining) + set_count(state->leaving);
         self->bound_us += changes * timers_membership_delay_us(timers);
         if (!set_is_empty(state->joining))
@@ -153,7 +154,7 @@ static void check_recover_limit(struct monitor *monitor) {
     struct liveness_checker *self = &monitor->liveness;
     const struct state *state = &monitor->state;
 
-    while (violations_is_overdue(&monitor->found, next_limit_check_us(self))) {
+    while (violations_check_deadline(&monitor->found, next_limit_check_us(self))) {
         const uint8_t leader = state_leader(state, self->leader_due_us);
         if (set_has(self->is_partial_partition ? state_running(state) : quorum_group(state),
                     leader)) {
@@ -212,7 +213,7 @@ void liveness_checker_handle_time(struct monitor *monitor) {
     check_recover_limit(monitor);
 
     const int64_t deadline_us = self->recovery_deadline_us;
-    if (violations_is_overdue(found, deadline_us)) {
+    if (violations_check_deadline(found, deadline_us)) {
         const struct short_text bound = short_time(self->bound_us);
         /* Agreement is not required under a partial partition, but the leader at the deadline must
          * remain leader. */
@@ -233,7 +234,7 @@ void liveness_checker_handle_time(struct monitor *monitor) {
         }
     }
 
-    if (violations_is_overdue(found, self->first_election_deadline_us)) {
+    if (violations_check_deadline(found, self->first_election_deadline_us)) {
         violations_add_overdue(found, self->first_election_deadline_us, PROPERTY_FIRST_ELECTION,
                                "nobody leads %s after the common start",
                                short_time(self->first_election_deadline_us).data);
@@ -244,7 +245,7 @@ void liveness_checker_handle_time(struct monitor *monitor) {
         return;
 
     const int64_t lease_us = monitor->state.node[self->stable_leader].lease_until_us;
-    if (violations_is_overdue(found, lease_us)) {
+    if (violations_check_deadline(found, lease_us)) {
         struct text text =
             violations_add_overdue(found, lease_us, lost_leader_property(self),
                                    "%s's lease expired", node_name(self->stable_leader));
@@ -268,7 +269,7 @@ static void on_command(struct liveness_checker *self, const struct state *state,
     /* After a link fault, a message may still be late by the longest delay, up to four hops of
      * `reorder`, and its own hop. */
     if (self->has_link_faults)
-        self->drained_us = state->now_us + self->max_delay_us + 5 * state->elect.timers.hop_us;
+        self->drained_us = state->now_us + self->max_delay_us + 5 * state->cluster.timers.hop_us;
     if (kind == COMMAND_DELAY)
         self->max_delay_us = time_max(self->max_delay_us, command->delay_us);
 
@@ -278,7 +279,7 @@ static void on_command(struct liveness_checker *self, const struct state *state,
 
 /* Begins a phase after a crash, and decides whether the stable leader must still lead. */
 static void on_stop(struct liveness_checker *self, const struct state *state, uint8_t node) {
-    const struct timers *timers = &state->elect.timers;
+    const struct timers *timers = &state->cluster.timers;
     /* A crashed node may lose the heartbeat that it was to forward.  The default lease survives one
      * lost heartbeat, but not two within L. */
     const bool is_second_crash = self->last_crash_us != TIME_DISTANT_PAST &&
@@ -307,7 +308,7 @@ static void on_lease(struct monitor *monitor, const struct event *event) {
         event->t_us >= self->drained_us) {
         /* The ring works again if the heartbeat took at most one round.  Then L - R of the lease
          * remains, give or take the leader's clock drift. */
-        const struct timers *timers = &monitor->state.elect.timers;
+        const struct timers *timers = &monitor->state.cluster.timers;
         /* 2 * L * rho, rounded up. */
         const int64_t slack_us = 2 * (timers->lease_us / 1000 * timers->drift_ppm / 1000 + 1);
         self->is_stability_suspended =
@@ -330,7 +331,7 @@ static void on_resign(struct liveness_checker *self, const struct state *state, 
 
     /* After late acknowledgements, a node waits longer than TH before it skips a failed node. */
     const bool may_skip_late =
-        self->drained_us != TIME_DISTANT_PAST && set_count(live) < state->elect.nodes;
+        self->drained_us != TIME_DISTANT_PAST && set_count(live) < state->cluster.node_count;
     if (self->is_stability_suspended || may_skip_late || set_count(live) < 2 ||
         !set_is_empty(unaware) || !is_intact(state)) {
         suspend_stability(self, state);
@@ -371,7 +372,7 @@ void liveness_checker_handle_event(struct monitor *monitor, const struct event *
             report_lost_leader(monitor, event->node, " was deposed");
         break;
     case EVENT_MEMBERSHIP:
-        if (state->elect.policy != QUORUM_ACTIVE)
+        if (state->cluster.policy != QUORUM_ACTIVE)
             break; /* membership does not affect the quorum */
         /* The leader could not renew while the removal that restores its quorum was queued, so its
          * remaining lease proves nothing.  This does not apply to a stable leader, nor at the

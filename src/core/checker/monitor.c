@@ -210,7 +210,7 @@ static void emit_found_violations(struct monitor *self, bool may_exit) {
         const struct violation *found = &self->found.items[i];
         const bool applies =
             property_is_on_request(found->property) ||
-            property_applies(found->property, self->state.subject, self->state.elect.policy);
+            property_applies(found->property, self->state.subject, self->state.cluster.policy);
         if (!applies || (self->checked_properties >> found->property & 1u) == 0)
             continue;
 

@@ -14,7 +14,7 @@
 static bool has_successor(const struct state *state) {
     const struct node_set standbys = set_minus(
         set_intersect(state_running(state), state_electable(state)), state_claimants(state));
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (set_has(standbys, node) && state->node[node].term == TERM_NONE)
             return true;
     }
@@ -38,7 +38,7 @@ static bool is_fault_unnoticed(const struct state *state) {
         return false;
 
     const struct node_set running = state_running(state);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const uint8_t leader = state_accepted_leader(state, node, state->now_us);
         if (set_has(running, node) && leader != NODE_NONE &&
             !set_has(state_component(state, node), leader))
@@ -50,7 +50,7 @@ static bool is_fault_unnoticed(const struct state *state) {
 
 void observation_handle_event(struct observation *self, const struct state *state,
                               const struct event *event) {
-    const int64_t timeout_us = state->elect.timers.vote_timeout_us;
+    const int64_t timeout_us = state->cluster.timers.vote_timeout_us;
     if (event->kind == EVENT_COMMAND && command_disturbs(&event->command)) {
         const int64_t length_us = command_is_fault(&event->command) ? 2 * timeout_us : timeout_us;
         self->earliest_end_us = time_max(self->earliest_end_us, time_plus(event->t_us, length_us));

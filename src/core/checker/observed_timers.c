@@ -52,7 +52,7 @@ void observed_timers_handle_event(struct observed_timers *self, const struct sta
         self->node[event->node].timer_fired = true;
     }
 
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         struct observed_node *node = &self->node[i];
         const bool leads = state->node[i].role == ROLE_LEADER;
 

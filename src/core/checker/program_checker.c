@@ -20,7 +20,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/elect.h"
 #include "core/election/reasons.h"
 #include "core/checker/hints.h"
@@ -54,13 +54,13 @@
 #define CONFIRM_US (500 * US_PER_MS)
 
 void program_checker_init(struct monitor *monitor) {
-    const struct elect_config *elect = &monitor->header.elect;
+    const struct cluster_config *cluster = &monitor->header.cluster;
     struct program_checker *self = &monitor->programs;
     *self = (struct program_checker){ .reported_leaderless_us = TIME_NEVER };
     if (monitor->header.programs.overlap_us > 0)
         self->max_overlap_us = monitor->header.programs.overlap_us;
     else
-        self->max_overlap_us = time_max(OVERLAP_HOPS * elect->timers.hop_us, OVERLAP_MIN_US);
+        self->max_overlap_us = time_max(OVERLAP_HOPS * cluster->timers.hop_us, OVERLAP_MIN_US);
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         self->node[i].term = TERM_NONE;
@@ -73,7 +73,7 @@ void program_checker_init(struct monitor *monitor) {
 }
 
 static bool is_applicable(const struct monitor *monitor, enum property property) {
-    return property_applies(property, monitor->header.subject, monitor->header.elect.policy);
+    return property_applies(property, monitor->header.subject, monitor->header.cluster.policy);
 }
 
 /* Returns true if an election should succeed: a majority of the voters is running and connected,
@@ -116,7 +116,7 @@ static void check_leader(struct monitor *monitor, uint8_t leader, uint32_t term)
 
     const struct node_set competitors =
         safety_checker_record_leader(&monitor->safety, leader, term);
-    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+    for (uint8_t i = 0; i < monitor->state.cluster.node_count; i++) {
         if (!set_has(competitors, i))
             continue;
 
@@ -164,7 +164,7 @@ void program_checker_handle_data_loss(struct monitor *monitor, uint8_t node_id) 
         return;
 
     /* A majority may now hold an election in any term.  Only a current leader keeps its terms. */
-    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+    for (uint8_t i = 0; i < monitor->state.cluster.node_count; i++) {
         if (i != node_id && monitor->state.node[i].role == ROLE_LEADER)
             continue;
 
@@ -263,7 +263,7 @@ static void track_disks(struct program_checker *self, const struct command *comm
 /* Updates since when each node has led continuously; a paused node does not count.  Clears a node's
  * reported overlaps when it starts or stops leading, so that a new overlap is reported. */
 static void track_leaders(struct program_checker *self, const struct state *state) {
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         struct program_checker_node *node = &self->node[i];
         const bool leads = state_is_leader(state, i, state->now_us) && !state->node[i].paused;
         /* node->lease_until_us is from the previous call.  If that lease has expired since,
@@ -276,7 +276,7 @@ static void track_leaders(struct program_checker *self, const struct state *stat
 
         node->leading_since_us = leads ? state->now_us : TIME_NEVER;
         node->reported_overlaps = SET_EMPTY;
-        for (uint8_t k = 0; k < state->elect.nodes; k++) {
+        for (uint8_t k = 0; k < state->cluster.node_count; k++) {
             self->node[k].reported_overlaps = set_without(self->node[k].reported_overlaps, i);
         }
     }
@@ -298,7 +298,7 @@ static void check_lease(struct monitor *monitor, uint8_t holder) {
     if (!state_is_leader(state, holder, state->now_us))
         return;
 
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (i == holder || set_has(monitor->programs.node[holder].reported_overlaps, i))
             continue;
         if (state->node[i].lease_until_us == TIME_NEVER ||
@@ -337,7 +337,7 @@ static bool are_competing(const struct monitor *monitor, uint8_t a, uint8_t b) {
 static int64_t overlap_until_us(const struct monitor *monitor) {
     const struct program_checker_node *node = monitor->programs.node;
     int64_t until_us = TIME_DISTANT_PAST;
-    for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
+    for (uint8_t a = 0; a < monitor->state.cluster.node_count; a++) {
         for (uint8_t b = 0; b < a && node[a].leading_since_us != TIME_NEVER; b++) {
             if (node[b].leading_since_us != TIME_NEVER && are_competing(monitor, a, b))
                 until_us =
@@ -463,10 +463,10 @@ static void report_stale_leader(struct monitor *monitor, uint8_t a, uint8_t b,
 }
 
 static void check_overlaps(struct monitor *monitor) {
-    for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
+    for (uint8_t a = 0; a < monitor->state.cluster.node_count; a++) {
         for (uint8_t b = 0; b < a; b++) {
             const struct overlap_limit limit = overlap_limit_of(monitor, a, b);
-            if (!violations_is_overdue(&monitor->found, limit.deadline_us))
+            if (!violations_check_deadline(&monitor->found, limit.deadline_us))
                 continue;
 
             if (limit.property == PROPERTY_SINGLE_LEADER)
@@ -514,7 +514,7 @@ static bool has_never_sent(const struct program_checker *self, uint8_t node) {
 
 /* Returns a node that is known to have led this term, or NODE_NONE. */
 static uint8_t leader_of_term(const struct monitor *monitor, uint32_t term) {
-    for (uint8_t i = 0; i < monitor->state.elect.nodes && term != TERM_NONE; i++) {
+    for (uint8_t i = 0; i < monitor->state.cluster.node_count && term != TERM_NONE; i++) {
         if (term_set_has(&monitor->safety.node[i].led_terms, term))
             return i;
     }
@@ -560,7 +560,7 @@ static bool check_termless_claim(struct monitor *monitor, const struct follow_cl
     refuted.other_leader = leader;
     refuted.due_us = time_max(claim->due_us, grace_end_us(&monitor->programs, since_us));
     if (refuted.due_us >= state->availability.until_us ||
-        !violations_is_overdue(&monitor->found, refuted.due_us))
+        !violations_check_deadline(&monitor->found, refuted.due_us))
         return true;
 
     report_claim(monitor, &refuted);
@@ -581,7 +581,7 @@ static void check_claims(struct monitor *monitor) {
         const bool is_refuted =
             claim.other_leader != NODE_NONE || has_never_sent(self, claim.leader);
         if (claim.inbound_count > 0 || monitor->state.node[claim.leader].paused ||
-            !violations_is_overdue(&monitor->found, claim.due_us))
+            !violations_check_deadline(&monitor->found, claim.due_us))
             self->claim[open_count++] = claim;
         else if (!claim.may_be_lost && is_refuted)
             report_claim(monitor, &claim);
@@ -716,7 +716,7 @@ static bool serves_majority(const struct monitor *monitor, uint8_t leader) {
     const struct node_set group = state_component(state, leader);
     struct node_set served = cuts_two_way_peers(&state->cuts, leader);
 
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         const struct state_node *other = &state->node[i];
         const bool current = set_has(group, i) && !term_is_newer(other->term, other->follows_term);
         if (other->role == ROLE_FOLLOWER && other->follows == leader && current)
@@ -761,7 +761,7 @@ static void record_partition_kind(struct program_checker *self, const struct cut
 
 static bool leader_reaches_any(const struct state *state, struct node_set nodes) {
     const struct node_set leaders = state_running_leaders(state, state->now_us);
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (set_has(leaders, i) && !set_is_empty(set_minus(nodes, state->cuts.blocked[i])))
             return true;
     }
@@ -782,12 +782,12 @@ static void record_suspected_non_voters(struct monitor *monitor, int64_t failed_
     const struct availability now = state_availability(state, failed_us);
     const int64_t since_us = time_max(leaderless_since_us(self, &now), self->last_fault_us);
     if (!is_quiescent(state) ||
-        failed_us < time_plus(since_us, state->elect.timers.vote_timeout_us))
+        failed_us < time_plus(since_us, state->cluster.timers.vote_timeout_us))
         return;
 
     /* If all nodes are connected, so are all voters. */
     const struct node_set group = state_main_component(state);
-    if (set_equal(group, set_all(state->elect.nodes)))
+    if (set_equal(group, set_all(state->cluster.node_count)))
         return;
 
     const struct node_set never_candidates = set_minus(group, self->past_candidates);
@@ -804,9 +804,9 @@ static void check_recovery(struct monitor *monitor, int64_t now_us) {
     /* Excludes leaders whose lease has expired by now_us. */
     const struct availability now = state_availability(&monitor->state, now_us);
     const int64_t deadline_us = recovery_deadline_us(monitor, &now);
-    if (!violations_is_overdue(&monitor->found, deadline_us)) {
+    if (!violations_check_deadline(&monitor->found, deadline_us)) {
         /* The timer can also start without an event, when a lease expires. */
-        (void)violations_is_overdue(&monitor->found, time_plus(now.until_us, recover_us));
+        (void)violations_check_deadline(&monitor->found, time_plus(now.until_us, recover_us));
         return;
     }
 
@@ -873,9 +873,9 @@ void program_checker_handle_time(struct monitor *monitor, int64_t now_us) {
     if (!state_is_ready(&monitor->state))
         return;
 
-    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+    for (uint8_t i = 0; i < monitor->state.cluster.node_count; i++) {
         if (!monitor->state.node[i].paused &&
-            violations_is_overdue(&monitor->found, monitor->programs.node[i].confirm_at_us))
+            violations_check_deadline(&monitor->found, monitor->programs.node[i].confirm_at_us))
             confirm_report(monitor, i);
     }
 
@@ -893,7 +893,7 @@ static void check_event(struct monitor *monitor, const struct event *event) {
     track_voters(self, state, event);
     detect_minority_leader(self, state, event);
 
-    for (uint8_t i = 0; i < state->elect.nodes && !served; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count && !served; i++) {
         served = set_has(state->availability.leaders, i) && serves_majority(monitor, i);
     }
 
@@ -910,7 +910,7 @@ static void check_event(struct monitor *monitor, const struct event *event) {
         }
         break;
     case EVENT_READY: /* the nodes agree, which confirms their reports */
-        for (uint8_t i = 0; i < state->elect.nodes; i++)
+        for (uint8_t i = 0; i < state->cluster.node_count; i++)
             confirm_report(monitor, i);
         break;
     case EVENT_COMMAND:
@@ -964,7 +964,7 @@ static void check_event(struct monitor *monitor, const struct event *event) {
         /* Polled nodes report too late to be checked.  Also ignore a node that names itself or an
          * unknown node. */
         if (!state->subject->is_polled && event->leader != node_id &&
-            event->leader < state->elect.nodes)
+            event->leader < state->cluster.node_count)
             add_claim(monitor, event);
         break;
     case EVENT_ERROR:
@@ -1027,7 +1027,7 @@ int64_t program_checker_pending_until_us(const struct monitor *monitor, int64_t 
     }
 
     /* A second leader of a term that awaits confirmation. */
-    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+    for (uint8_t i = 0; i < monitor->state.cluster.node_count; i++) {
         const struct program_checker_node *node = &self->node[i];
         if (node->leading_since_us == TIME_NEVER ||
             node->confirm_at_us - CONFIRM_US > planned_end_us)
@@ -1039,7 +1039,7 @@ int64_t program_checker_pending_until_us(const struct monitor *monitor, int64_t 
     }
 
     /* Overlapping leaders. */
-    for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
+    for (uint8_t a = 0; a < monitor->state.cluster.node_count; a++) {
         for (uint8_t b = 0; b < a; b++) {
             const int64_t end_us = overlap_limit_of(monitor, a, b).deadline_us;
             const int64_t from_us =

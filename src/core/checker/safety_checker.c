@@ -28,9 +28,9 @@
 
 void safety_checker_init(struct safety_checker *self, const struct trace_header *header) {
     *self = (struct safety_checker){
-        .node_count = header->elect.nodes,
-        .policy = header->elect.policy,
-        .members = set_all(header->elect.nodes),
+        .node_count = header->cluster.node_count,
+        .policy = header->cluster.policy,
+        .members = set_all(header->cluster.node_count),
         .membership_version = 1,
         .granted_node = NODE_NONE,
         .fence_node = NODE_NONE,

@@ -68,7 +68,7 @@ static bool is_polled(const struct monitor *monitor) {
 }
 
 static int64_t round_trip_us(const struct monitor *monitor) {
-    return ROUND_TRIP_HOPS * monitor->state.elect.timers.hop_us;
+    return ROUND_TRIP_HOPS * monitor->state.cluster.timers.hop_us;
 }
 
 /* Returns what `delay` adds to a round trip between this node and the leader. */
@@ -100,7 +100,7 @@ static void unsettle(struct monitor *monitor, uint8_t node_id) {
 /* Records a fault that may affect any node. */
 static void disturb_all(struct monitor *monitor) {
     monitor->stability.supporters = SET_EMPTY;
-    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++)
+    for (uint8_t i = 0; i < monitor->state.cluster.node_count; i++)
         unsettle(monitor, i);
 }
 
@@ -149,7 +149,7 @@ static bool is_connected(const struct monitor *monitor, uint8_t node_id) {
 /* Returns true if the node is connected, with a delay that the timers tolerate. */
 static bool is_fault_free(const struct monitor *monitor, uint8_t node_id) {
     const int64_t delay_us = delay_to_leader_us(monitor, node_id);
-    const int64_t hops_us = 2 * monitor->state.elect.timers.hop_us;
+    const int64_t hops_us = 2 * monitor->state.cluster.timers.hop_us;
 
     return is_connected(monitor, node_id) &&
            (delay_us == 0 ||
@@ -160,7 +160,7 @@ static struct node_set nodes_where(const struct monitor *monitor,
                                    bool (*predicate)(const struct monitor *monitor,
                                                      uint8_t node_id)) {
     struct node_set nodes = SET_EMPTY;
-    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+    for (uint8_t i = 0; i < monitor->state.cluster.node_count; i++) {
         if (predicate(monitor, i))
             nodes = set_with(nodes, i);
     }
@@ -174,7 +174,7 @@ static void track_faults(struct monitor *monitor) {
     const struct node_set before = self->faulty;
     self->faulty = SET_EMPTY;
 
-    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+    for (uint8_t i = 0; i < monitor->state.cluster.node_count; i++) {
         if (!is_fault_free(monitor, i))
             self->faulty = set_with(self->faulty, i);
 
@@ -293,7 +293,7 @@ static void track_leader(struct monitor *monitor) {
     self->elected_us = state->now_us;
     self->timer_expiries = 0;
     disturb_all(monitor);
-    for (uint8_t i = 0; i < state->elect.nodes; i++)
+    for (uint8_t i = 0; i < state->cluster.node_count; i++)
         self->node[i].gets_heartbeats = self->node[i].is_passive_follower = false;
 }
 
@@ -318,7 +318,7 @@ static bool has_settled(const struct monitor *monitor, const struct stability_ch
         return node->heartbeat_count >= SETTLING_HEARTBEATS;
 
     /* For polled nodes, vote_timeout_us is the time that a failover may take. */
-    const struct timers *timers = &state->elect.timers;
+    const struct timers *timers = &state->cluster.timers;
     const int64_t needed_us = is_polled(monitor)
                                   ? timers->vote_timeout_us
                                   : time_max(SETTLING_HOPS * timers->hop_us, US_PER_S);
@@ -331,7 +331,7 @@ static struct node_set update_settled(struct monitor *monitor) {
     struct stability_checker *self = &monitor->stability;
     struct node_set settled = set_of(self->leader);
 
-    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+    for (uint8_t i = 0; i < monitor->state.cluster.node_count; i++) {
         struct stability_checker_node *node = &self->node[i];
         if (i == self->leader || !is_fault_free(monitor, i))
             continue;
@@ -357,7 +357,7 @@ static bool may_be_tainted(const struct monitor *monitor, struct node_set settle
     const struct node_set rest =
         set_minus(set_intersect(state_live(state), state_voters(state)), settled);
 
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (self->node[i].tainted_count > 0)
             return true;
         /* Messages between polled nodes are invisible. */
@@ -406,7 +406,7 @@ static struct node_set term_majority(const struct monitor *monitor, struct node_
         return SET_EMPTY;
 
     struct node_set voters = SET_EMPTY;
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         const struct stability_checker_node *node = &self->node[i];
         const bool follows = node->is_passive_follower || state->node[i].role == ROLE_FOLLOWER;
         if (set_has(eligible, i) && node->term == leader->term && (follows || i == self->leader))
@@ -442,7 +442,7 @@ static bool is_handling_harmless_message(const struct monitor *monitor, uint8_t 
     if (!is_healthy(monitor, node->last_sender) || self->node[node->last_sender].term == TERM_NONE)
         return false;
 
-    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+    for (uint8_t i = 0; i < monitor->state.cluster.node_count; i++) {
         if (term_is_newer(self->node[i].term, self->node[self->leader].term))
             return false;
     }
@@ -559,7 +559,7 @@ static bool describe_leader_loss(const struct monitor *monitor, struct text *out
         return true;
     }
 
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         const struct state_node *node = &state->node[i];
         const bool is_supporter = set_has(self->supporters, i);
         if (i == self->leader)
@@ -569,7 +569,7 @@ static bool describe_leader_loss(const struct monitor *monitor, struct text *out
             (is_supporter || term_is_newer(node->term, state->node[self->leader].term)))
             text_appendf(out, "%s leads instead of %s", node_name(i), leader);
         else if (is_supporter && node->follows != self->leader && node->follows != i &&
-                 node->follows < state->elect.nodes)
+                 node->follows < state->cluster.node_count)
             text_appendf(out, "%s follows %s instead of %s", node_name(i), node_name(node->follows),
                          leader);
 
@@ -586,7 +586,7 @@ static void exempt_late_renewal(struct monitor *monitor) {
     if (!is_lease_expiring(monitor))
         return;
 
-    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+    for (uint8_t i = 0; i < monitor->state.cluster.node_count; i++) {
         if (self->node[i].delay_us > 0)
             disturb(monitor, i);
     }
@@ -646,7 +646,7 @@ static void track_event(struct monitor *monitor, const struct event *event) {
 /* A ready cluster has already formed, so all nodes count as settled. */
 static void on_ready(struct monitor *monitor) {
     track_leader(monitor);
-    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++)
+    for (uint8_t i = 0; i < monitor->state.cluster.node_count; i++)
         monitor->stability.node[i].fault_free_since_us = TIME_DISTANT_PAST;
 }
 

@@ -258,7 +258,7 @@ struct phrase decision_describe_free_guard(const struct state *state, uint8_t no
         return phrase_format("free to vote: %s resigned, which ended %s's vote for it %s",
                              voted_for, name,
                              compact_ago(time_minus(now_us, node_state->released_us)).data);
-    if (rule_is_broken(state->elect.broken_rules, rule))
+    if (rule_is_broken(state->cluster.broken_rules, rule))
         return phrase_format("free to vote: %s is not bound by its vote for %s (--break %s)", name,
                              voted_for, rule_table[rule].name);
 
@@ -270,7 +270,7 @@ struct phrase decision_describe_quorum_guard(const struct state *state, enum mes
                                              struct node_set votes) {
     const char *label =
         kind == MESSAGE_PRE_VOTE ? "passed on by a quorum" : "the votes of a quorum";
-    if (state->elect.policy == QUORUM_NONE)
+    if (state->cluster.policy == QUORUM_NONE)
         return phrase_format("%s: with quorum none, votes are not counted", label);
     return phrase_format(kind == MESSAGE_PRE_VOTE
                              ? "%s: %s nodes (%s) support the pre-vote, and a quorum is %u"
@@ -480,7 +480,7 @@ static void describe_clause(const struct decision *decision, struct clause claus
     const enum guard guard = clause.guard;
     const enum rule rule = rule_for_guard(decision, guard);
     const bool skipped =
-        rule != RULE_COUNT && rule_is_broken(decision->state->elect.broken_rules, rule);
+        rule != RULE_COUNT && rule_is_broken(decision->state->cluster.broken_rules, rule);
     const bool held = clause.outcome == FROM_STATE || skipped ? guard_holds(decision, guard)
                                                               : clause.outcome == YES;
     struct phrase description = NO_PHRASE;
@@ -499,7 +499,7 @@ static void describe_clause(const struct decision *decision, struct clause claus
 
     /* With `quorum none`, votes are not counted. */
     const bool is_satisfied =
-        held || (guard == HAS_QUORUM && decision->state->elect.policy == QUORUM_NONE);
+        held || (guard == HAS_QUORUM && decision->state->cluster.policy == QUORUM_NONE);
     const bool is_routine =
         guard == IS_FOLLOWER || guard == HAS_TURN || guard == IS_LEADING || guard == IN_TERM;
     explanation_add_guard(out, is_satisfied, "%s", description.data);
@@ -533,7 +533,7 @@ static void describe_if_bound(const struct decision *decision, unsigned what_ifs
         const int64_t grace_us =
             heartbeat
                 ? 0
-                : elect_pre_vote_grace_us(&decision->state->elect, decision->node, decider->role,
+                : elect_pre_vote_grace_us(&decision->state->cluster, decision->node, decider->role,
                                           decision->message.origin, decision->message.is_direct);
         /* free_us is the time since the vote expired.  Quote it only if it is within the vote
          * timeout, and add 1 us, since a node is free at the instant of expiry. */
@@ -575,7 +575,7 @@ static void describe_if_bound(const struct decision *decision, unsigned what_ifs
          * run. */
         if (bound && decider->voted_for != decision->node &&
             free_us <= decision->timers->pre_vote_interval_us &&
-            !rule_is_broken(decision->state->elect.broken_rules, RULE_VOTE_TIMEOUT))
+            !rule_is_broken(decision->state->cluster.broken_rules, RULE_VOTE_TIMEOUT))
             explanation_add_what_if(
                 out,
                 "had a heartbeat of %s come before %s, it would have renewed its vote and "
@@ -593,7 +593,7 @@ static void describe_if_bound(const struct decision *decision, unsigned what_ifs
 static void describe_if_message(const struct decision *decision, unsigned what_ifs,
                                 struct explanation *out) {
     const struct seen_message *message = &decision->message;
-    const struct rule_set broken = decision->state->elect.broken_rules;
+    const struct rule_set broken = decision->state->cluster.broken_rules;
     if ((what_ifs & IF_RENEWED) && decision->decider->lease_until_us != TIME_DISTANT_PAST)
         explanation_add_what_if(
             out, "a heartbeat that returned before %s with %u of %u votes would have renewed it",
@@ -620,7 +620,7 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
                                     short_time(time_plus(-left_us, 1)).data, decision->name);
     }
 
-    if ((what_ifs & IF_QUORUM) && decision->state->elect.policy != QUORUM_NONE &&
+    if ((what_ifs & IF_QUORUM) && decision->state->cluster.policy != QUORUM_NONE &&
         !rule_is_broken(broken, rule_for_guard(decision, HAS_QUORUM))) {
         const int surplus =
             state_count_votes(decision->state, message->votes) - state_quorum_size(decision->state);
@@ -642,14 +642,14 @@ static void describe_after_pre_vote(const struct decision *decision, struct expl
     /* After a failed attempt the node asks directly, unless that rule is broken.  With `quorum
      * none` no node ever does. */
     if (decision->decider->last_attempt_us != TIME_DISTANT_PAST &&
-        state->elect.policy != QUORUM_NONE)
+        state->cluster.policy != QUORUM_NONE)
         (void)explanation_add_if_broken(state, RULE_DIRECT_MESSAGES, out);
     if (state_will_broadcast_pre_vote(state, decision->node))
         explanation_add_effect(
             out,
             "an earlier pre-vote on the ring has failed, so this time it asks the others directly");
     /* With this rule broken a pre-vote needs no quorum, so the sentence would be false. */
-    if (rule_is_broken(state->elect.broken_rules, RULE_PRE_VOTE_QUORUM))
+    if (rule_is_broken(state->cluster.broken_rules, RULE_PRE_VOTE_QUORUM))
         return;
 
     explanation_add_effect(
@@ -784,11 +784,11 @@ static void describe_after_send(const struct decision *decision, const struct ev
     /* The skipped nodes lie between sender and receiver on the ring.  With `quorum active`, only
      * state->members are tried. */
     uint8_t node = event->from;
-    for (int hops = 1; hops < state->elect.nodes; hops++) {
-        node = state->elect.next[node];
-        if (node == event->to || node >= state->elect.nodes)
+    for (int hops = 1; hops < state->cluster.node_count; hops++) {
+        node = state->cluster.next[node];
+        if (node == event->to || node >= state->cluster.node_count)
             break;
-        const bool listed = set_has(state->members, node) || state->elect.policy != QUORUM_ACTIVE;
+        const bool listed = set_has(state->members, node) || state->cluster.policy != QUORUM_ACTIVE;
         explanation_add_effect(out, "%s comes before it on the ring, but %s", node_name(node),
                                listed ? "did not answer" : "is not in the membership");
     }
@@ -937,7 +937,7 @@ void decision_explain(const struct state *before, const struct explanation_query
 
     const struct decision decision = { .state = before,
                                        .decider = &before->node[node],
-                                       .timers = &before->elect.timers,
+                                       .timers = &before->cluster.timers,
                                        .node = node,
                                        .name = node_name(node),
                                        .t_us = outcome->t_us,

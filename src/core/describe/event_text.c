@@ -10,7 +10,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/election/reasons.h"
 #include "core/election/rules.h"
@@ -195,7 +195,8 @@ static void describe_voters(const struct event *event, struct text *out) {
                      short_names(event->next_voters).data);
 }
 
-void event_describe(const struct event *event, const struct elect_config *elect, struct text *out) {
+void event_describe(const struct event *event, const struct cluster_config *cluster,
+                    struct text *out) {
     const char *node = node_name(event->node);
 
     switch (event->kind) {
@@ -221,7 +222,7 @@ void event_describe(const struct event *event, const struct elect_config *elect,
         text_appendf(out, "%s starts a pre-vote", node);
         return;
     case EVENT_ROLE:
-        describe_role(event, elect->broken_rules, out);
+        describe_role(event, cluster->broken_rules, out);
         return;
     case EVENT_FOLLOW:
         text_appendf(out, "%s follows %s", node, node_name(event->leader));
@@ -267,7 +268,7 @@ void event_describe(const struct event *event, const struct elect_config *elect,
         command_describe(&event->command, out);
         return;
     case EVENT_EXPECT:
-        event_append_statement(event->statement, &elect->timers, out);
+        event_append_statement(event->statement, &cluster->timers, out);
         text_append(out, event->met ? ": met" : ": not met");
         return;
     case EVENT_VIOLATION:
@@ -345,7 +346,7 @@ void event_describe_reply(const struct event *send, struct text *out) {
 void event_describe_broadcast(const struct event *send, struct node_set receivers,
                               const struct state *state, struct text *out) {
     if (state->subject->has_message_types) {
-        const bool is_to_all = set_count(receivers) == state->elect.nodes - 1;
+        const bool is_to_all = set_count(receivers) == state->cluster.node_count - 1;
         text_appendf(out, "%s sends %s to %s", node_name(send->from), send->message_type,
                      is_to_all ? "all others" : short_set(receivers).data);
         return;

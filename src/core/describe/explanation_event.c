@@ -7,7 +7,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/election/protocol.h"
 #include "core/election/quorum.h"
@@ -81,7 +81,7 @@ static void describe_side(const struct state *state, struct node_set side,
                           struct explanation *out) {
     if (set_is_empty(side))
         return;
-    if (state->elect.policy == QUORUM_NONE) {
+    if (state->cluster.policy == QUORUM_NONE) {
         explanation_add_effect(
             out, "the side of %s may have a leader of its own, because no quorum is required",
             compact_node_names(side).data);
@@ -113,14 +113,14 @@ static void explain_command(const struct state *state, const struct command *com
         explanation_add_what_if(out, "`%s 0` turns it off", word);
 
     if (command->kind == COMMAND_ISOLATE || command->kind == COMMAND_UNPLUG) {
-        for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        for (uint8_t node = 0; node < state->cluster.node_count; node++) {
             if (set_has(command->nodes, node))
                 describe_side(state, set_of(node), out);
         }
         describe_side(state, set_minus(state_main_component(state), command->nodes), out);
     } else if (command->kind == COMMAND_PARTITION) {
         /* The nodes that no group names are one more side. */
-        struct node_set rest = set_all(state->elect.nodes);
+        struct node_set rest = set_all(state->cluster.node_count);
         for (uint8_t i = 0; i < command->group_count && i < NODES_MAX; i++) {
             describe_side(state, set_intersect(command->group[i], rest), out);
             rest = set_minus(rest, command->group[i]);
@@ -128,7 +128,7 @@ static void explain_command(const struct state *state, const struct command *com
         describe_side(state, rest, out);
     } else if (command->kind == COMMAND_DRIFT) {
         const unsigned ppm = (unsigned)abs(command->drift_ppm);
-        const unsigned max_ppm = (unsigned)state->elect.timers.drift_ppm;
+        const unsigned max_ppm = (unsigned)state->cluster.timers.drift_ppm;
         explanation_add_guard(
             out, ppm <= max_ppm,
             "within the allowed drift: the clock is %u ppm %s at %s, and the timers allow "
@@ -188,7 +188,7 @@ static void explain_loss(const struct state *state, const struct explanation_que
     else
         explanation_add_effect(out, "without an answer %s skips %s after %s", ack ? to : from,
                                ack ? from : to,
-                               short_time(state->elect.timers.hop_timeout_us).data);
+                               short_time(state->cluster.timers.hop_timeout_us).data);
 
     explanation_add_reference(out, "ringleader list statements");
 }
@@ -199,7 +199,7 @@ static void explain_skip(const struct state *state, const struct explanation_que
                          struct explanation *out) {
     const uint8_t node = query->event->node, next = query->event->skipped;
     const char *from = node_name(node), *to = node_name(next);
-    const int64_t timeout_us = state->elect.timers.hop_timeout_us;
+    const int64_t timeout_us = state->cluster.timers.hop_timeout_us;
     const int64_t waited_us =
         query->sent != NULL ? time_minus(query->event->t_us, query->sent->t_us) : 0;
     explanation_add_rule(PROTOCOL_HOP, out);
@@ -211,13 +211,13 @@ static void explain_skip(const struct state *state, const struct explanation_que
         explanation_add_effect(out,
                                "it extended the wait to %s, because other answers had been late",
                                short_time(waited_us).data);
-    if (next >= state->elect.nodes)
+    if (next >= state->cluster.node_count)
         return; /* the event names no node of this ring */
 
     if (!state->node[next].live)
         explanation_add_effect(
             out, "%s is down%s", to,
-            state->elect.policy == QUORUM_ACTIVE ? ", but still in the membership" : "");
+            state->cluster.policy == QUORUM_ACTIVE ? ", but still in the membership" : "");
     else if (state->node[next].paused)
         explanation_add_effect(out, "%s is paused and reads no messages", to);
     else if (!state_reaches(state, node, next))
@@ -231,7 +231,7 @@ static void explain_skip(const struct state *state, const struct explanation_que
                                "the link is slow: it adds %s there and %s back to the usual %s",
                                short_time(state->delay_us[node][next]).data,
                                short_time(state->delay_us[next][node]).data,
-                               short_time(state->elect.timers.hop_us).data);
+                               short_time(state->cluster.timers.hop_us).data);
     else
         explanation_add_effect(
             out, "%s is running and reachable, so the message or its answer was lost or late", to);
@@ -253,7 +253,7 @@ static void explain_message(const struct state *state, const struct explanation_
     };
     const struct event *event = query->event;
     const char *from = node_name(event->from), *to = node_name(event->to);
-    const struct short_text timeout = short_time(state->elect.timers.hop_timeout_us);
+    const struct short_text timeout = short_time(state->cluster.timers.hop_timeout_us);
     const bool sends = event->kind == EVENT_SEND, drops = event->kind == EVENT_DROP;
     const bool skipped = query->cause != NULL && query->cause->kind == EVENT_SKIP;
 
@@ -384,7 +384,7 @@ static void explain_start(const struct state *state, const struct event *event,
                                event->term);
         explanation_add_what_if(
             out, "had it ever voted, it would vote for no other node for the first %s",
-            short_time(state->elect.timers.vote_timeout_us).data);
+            short_time(state->cluster.timers.vote_timeout_us).data);
         return;
     }
 
@@ -405,7 +405,7 @@ static void explain_start(const struct state *state, const struct event *event,
 
 static void explain_membership(const struct state *state, const struct event *event,
                                struct explanation *out) {
-    const struct elect_config *elect = &state->elect;
+    const struct cluster_config *cluster = &state->cluster;
     /* Each change raises the version; `state` has the version before the event. */
     const bool changed = event->membership_version != state->membership_version;
     explanation_add_guard(
@@ -413,13 +413,13 @@ static void explain_membership(const struct state *state, const struct event *ev
         changed ? "the membership changes: version %u of the membership is %s"
                 : "the membership changes: version %u of the membership remains %s for now",
         event->membership_version, compact_node_names(event->members).data);
-    if (elect->policy != QUORUM_ACTIVE)
+    if (cluster->policy != QUORUM_ACTIVE)
         explanation_add_effect(out,
                                "the membership does not matter in this run, which has quorum %s",
-                               quorum_table[elect->policy].name);
+                               quorum_table[cluster->policy].name);
     else
         explanation_add_effect(out, "%u of %u votes are a quorum now",
-                               quorum_size(elect->policy, elect->nodes, event->members),
+                               quorum_size(cluster->policy, cluster->node_count, event->members),
                                set_count(event->members));
     if (!set_is_empty(event->leaving))
         explanation_add_effect(
@@ -427,14 +427,14 @@ static void explain_membership(const struct state *state, const struct event *ev
             "the removal of %s must wait: two changes are at least %s apart, so that any lease "
             "can expire in between",
             compact_node_names(event->leaving).data,
-            short_time(timers_membership_delay_us(&elect->timers)).data);
+            short_time(timers_membership_delay_us(&cluster->timers)).data);
     if (!set_is_empty(event->joining))
         explanation_add_effect(
             out,
             "%s can join %s after being revived, when it is free to vote and has voted for "
             "the leader",
             compact_node_names(event->joining).data,
-            short_time(timers_join_delay_us(&elect->timers)).data);
+            short_time(timers_join_delay_us(&cluster->timers)).data);
 
     (void)explanation_add_if_broken(state, RULE_MEMBERSHIP_DELAY, out);
 }
@@ -446,18 +446,18 @@ static void explain_violation(const struct state *state, const struct event *eve
     explanation_add_guard(out, false, "the property holds: %s is violated. It requires: %s",
                           property_title(property), property_info(property)->help);
 
-    if (state->elect.policy == QUORUM_NONE)
+    if (state->cluster.policy == QUORUM_NONE)
         explanation_add(
             out, EXPLANATION_NOTE,
             "with quorum none, as in the textbook ring election, nothing prevents this");
-    if (!timers_satisfy(&state->elect.timers, INEQUALITY_VOTE_COVERS_LEASE))
+    if (!timers_satisfy(&state->cluster.timers, INEQUALITY_VOTE_COVERS_LEASE))
         explanation_add(out, EXPLANATION_NOTE,
                         "the timers of this run let a lease outlast the votes that it rests on");
 }
 
 /* Returns true if the event's nodes exist.  Traces are untrusted. */
 static bool has_valid_nodes(const struct state *state, const struct event *event) {
-    const uint8_t nodes = state->elect.nodes;
+    const uint8_t nodes = state->cluster.node_count;
     switch (event->kind) {
     case EVENT_MEMBERSHIP:
     case EVENT_COMMAND:
@@ -569,7 +569,7 @@ static void explain_election(const struct state *state, const struct explanation
                                     "expires at a different real time");
         explanation_add_what_if(
             out, "beyond a drift of %d ppm, a lease may outlast the votes that it rests on",
-            (int)state->elect.timers.drift_ppm);
+            (int)state->cluster.timers.drift_ppm);
         explanation_add_reference(out, "ringleader list statements: drift");
     }
 }
@@ -621,7 +621,7 @@ static void explain_recovery(const struct state *state, struct explanation *out)
     explanation_add_fact(out, "voters", "%s", compact_node_names(state_voters(state)).data);
     explanation_add_fact(out, "network", "%s are running and connected",
                          compact_node_names(state_main_component(state)).data);
-    for (uint8_t i = 0; i < state->elect.nodes; i++)
+    for (uint8_t i = 0; i < state->cluster.node_count; i++)
         describe_node_status(state, i, out);
 
     explanation_add_effect(out, "they did not agree on one leader within the --recover limit");
@@ -687,7 +687,7 @@ void explanation_for_event(const struct state *before, const struct explanation_
     const bool violation = event->kind == EVENT_VIOLATION;
     struct text summary = text_local(EXPLANATION_TEXT_BYTES);
     *out = (struct explanation){ .rule = -1 };
-    event_describe(event, &before->elect, &summary);
+    event_describe(event, &before->cluster, &summary);
     explanation_add_summary(out, "%s", summary.data);
 
     if (before->subject->has_known_rules) {
@@ -704,7 +704,7 @@ void explanation_for_event(const struct state *before, const struct explanation_
     for (unsigned i = 0; i < RULE_COUNT; i++) {
         const enum rule rule = (enum rule)i;
         const bool related = violation || (out->rule >= 0 && rule_table[rule].number == out->rule);
-        if (related && rule_is_broken(before->elect.broken_rules, rule) &&
+        if (related && rule_is_broken(before->cluster.broken_rules, rule) &&
             !rule_is_broken(out->broken_rules, rule))
             explanation_add(out, EXPLANATION_NOTE,
                             "this run breaks a rule on purpose (--break %s): %s",

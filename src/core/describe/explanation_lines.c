@@ -35,7 +35,7 @@ void explanation_add_rule(enum protocol_rule rule, struct explanation *out) {
 }
 
 bool explanation_add_if_broken(const struct state *state, enum rule rule, struct explanation *out) {
-    if (!rule_is_broken(state->elect.broken_rules, rule))
+    if (!rule_is_broken(state->cluster.broken_rules, rule))
         return false;
     if (!rule_is_broken(out->broken_rules, rule))
         explanation_add(out, EXPLANATION_BROKEN, "rule %s is broken: %s", rule_table[rule].name,

@@ -29,7 +29,7 @@
 static void add_reachability_guard(const struct state *state, uint8_t node,
                                    struct explanation *out) {
     const struct node_set reach = set_intersect(state_component(state, node), state_voters(state));
-    if (state->elect.policy == QUORUM_NONE)
+    if (state->cluster.policy == QUORUM_NONE)
         return;
     explanation_add_guard(out, state_reaches_quorum(state, node),
                           "a reachable quorum: it can reach %s nodes (%s), and a quorum is %u",
@@ -69,7 +69,7 @@ static void explain_down(const struct state *state, uint8_t node, int64_t now_us
     else
         explanation_add_what_if(
             out, "`revive %s` (the key r) starts it again. It then votes for no other node for %s",
-            name, short_time(state->elect.timers.vote_timeout_us).data);
+            name, short_time(state->cluster.timers.vote_timeout_us).data);
 }
 
 /* Explains a paused node.  Its clock keeps running, so its lease may expire unnoticed. */
@@ -142,7 +142,7 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
                               struct explanation *out) {
     const struct state_node *node_state = &state->node[node];
     const struct node_set votes = state_votes_for(state, node);
-    const int64_t until_us = time_plus(node_state->changed_us, state->elect.timers.lease_us);
+    const int64_t until_us = time_plus(node_state->changed_us, state->cluster.timers.lease_us);
     /* Between its role event and its first lease, a new leader still counts as a candidate. */
     if (state_lease_pending(state, node)) {
         explanation_add_summary(out, "%s does not lead yet: it gets its lease later in this step",
@@ -173,7 +173,7 @@ static void explain_pre_candidate(const struct state *state, uint8_t node, int64
     const uint8_t best =
         set_first(set_intersect(state_component(state, node), state_running(state)));
     const bool can_win = state_reaches_quorum(state, node) ||
-                         rule_is_broken(state->elect.broken_rules, RULE_PRE_VOTE_QUORUM);
+                         rule_is_broken(state->cluster.broken_rules, RULE_PRE_VOTE_QUORUM);
     explanation_add_summary(out, "%s does not lead yet: it started a pre-vote %s", node_name(node),
                             compact_ago(time_minus(now_us, node_state->pre_vote_us)).data);
     add_free_to_vote_guard(state, node, now_us, out);
@@ -182,7 +182,7 @@ static void explain_pre_candidate(const struct state *state, uint8_t node, int64
         out, false,
         "a successful pre-vote: its pre-vote has not succeeded yet; a round of the ring "
         "takes at most %s",
-        short_time(state->elect.timers.round_us).data);
+        short_time(state->cluster.timers.round_us).data);
     if (best < node)
         explanation_add_effect(
             out,
@@ -254,10 +254,10 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
                               : "no pre-vote of its own is under way");
     /* With RULE_VOTE_TIMEOUT broken, a vote for another expires at once and cannot be renewed. */
     if (bound && leader != NODE_NONE && leader != node &&
-        !rule_is_broken(state->elect.broken_rules, RULE_VOTE_TIMEOUT))
+        !rule_is_broken(state->cluster.broken_rules, RULE_VOTE_TIMEOUT))
         explanation_add_effect(out, "each heartbeat of %s renews the vote for %s",
                                node_name(leader),
-                               short_time(state->elect.timers.vote_timeout_us).data);
+                               short_time(state->cluster.timers.vote_timeout_us).data);
 
     if (bound)
         explanation_add_what_if(
@@ -289,7 +289,7 @@ static void add_voters(const struct state *state, uint8_t node, struct explanati
     const struct node_set voters = state_voters(state),
                           local_voters = state->voters.view[node].voters;
     const bool votes = set_has(voters, node), can_lead = set_has(state_electable(state), node);
-    if (set_count(voters) < state->elect.nodes)
+    if (set_count(voters) < state->cluster.node_count)
         explanation_add_fact(out, "voters", "%s%s", compact_node_names(voters).data,
                              votes ? "" : text_temp("; %s has no vote", node_name(node)));
     if (votes && !can_lead)
@@ -387,7 +387,7 @@ static void explain_election_node(const struct view *view, uint8_t node, int64_t
 void explanation_for_node(const struct view *view, uint8_t node, int64_t now_us,
                           struct explanation *out) {
     const struct subject_describe *hooks = subject_describe_of(view->header.subject);
-    REQUIRE(node < view->header.elect.nodes);
+    REQUIRE(node < view->header.cluster.node_count);
     *out = (struct explanation){ .rule = -1 };
 
     if (hooks->explain_node != NULL)

@@ -184,7 +184,7 @@ static void on_denial(struct incident *self, const struct state *before,
                       const struct event *event) {
     const bool is_drop = event->kind == EVENT_DROP;
     const uint8_t voter = is_drop ? event->to : event->from, candidate = event->origin;
-    if (voter >= before->elect.nodes || voter == candidate)
+    if (voter >= before->cluster.node_count || voter == candidate)
         return;
 
     const bool is_denied =
@@ -206,7 +206,7 @@ static void on_denial(struct incident *self, const struct state *before,
         step.reason = BECAUSE_UNKNOWN;
 
     /* A pre-vote that arrives after another node has requested votes delays nothing. */
-    const bool is_overtaken = is_drop && step.other < before->elect.nodes &&
+    const bool is_overtaken = is_drop && step.other < before->cluster.node_count &&
                               state_status(before, step.other, event->t_us) == STATUS_CANDIDATE;
     if (!is_overtaken)
         incident_add_denial(self, before, &step);
@@ -297,7 +297,7 @@ static void on_lease(struct incident *self, const struct state *before, const st
 /* Returns true if all nodes of an INCIDENT_FOLLOW step still follow its leader. */
 static bool all_still_follow(const struct incident_step *step, const struct state *state,
                              int64_t t_us) {
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (set_has(step->nodes, i) && state_accepted_leader(state, i, t_us) != step->node)
             return false;
     }
@@ -311,7 +311,7 @@ static bool all_still_follow(const struct incident_step *step, const struct stat
 static void on_follow(struct incident *self, const struct state *before,
                       const struct event *event) {
     const uint8_t leader = event->leader;
-    if (self->is_over || leader == event->node || leader >= before->elect.nodes)
+    if (self->is_over || leader == event->node || leader >= before->cluster.node_count)
         return;
 
     /* Ignore a program that repeats its leader.  A vote counts as following only if it is for an
@@ -392,7 +392,7 @@ static void add_leaders_step(struct incident *self, const struct state *state,
     struct incident_step *step = incident_add_step(self, state, kind, t_us, NODE_NONE);
     step->nodes = nodes;
     step->evidence_count = 0;
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (set_has(nodes, i))
             incident_step_add_evidence(step, self->node[i].lease_event);
     }
@@ -470,7 +470,7 @@ static void add_vote_expiry(struct incident *self, const struct state *state, ui
  * most once until the next leader.  Waits one hop after the last cause, because more commands may
  * belong to the same change. */
 static void add_no_quorum(struct incident *self, const struct state *state, int64_t now_us) {
-    if (now_us <= incident_last_cause_us(self, false) + state->elect.timers.hop_us)
+    if (now_us <= incident_last_cause_us(self, false) + state->cluster.timers.hop_us)
         return;
 
     const struct node_set largest = state_main_component(state);
@@ -493,7 +493,7 @@ static void add_no_quorum(struct incident *self, const struct state *state, int6
 
 static void add_voters(struct incident *self, const struct state *state) {
     const struct node_set reported =
-        set_is_empty(self->voters) ? set_all(state->elect.nodes) : self->voters;
+        set_is_empty(self->voters) ? set_all(state->cluster.node_count) : self->voters;
     /* Without a list, the voters follow from the roles, which have their own steps. */
     if (set_is_empty(state->voters.effective) || state->event_count == 0 ||
         set_equal(reported, state_voters(state)))
@@ -523,7 +523,7 @@ static bool is_steady_program(struct incident *self, const struct state *state, 
         node->lease_granted_us < incident_last_cause_us(self, true))
         return false;
 
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if ((set_has(side, i) && state->node[i].role == ROLE_CANDIDATE) ||
             self->node[i].is_returning)
             return false;
@@ -535,15 +535,15 @@ static bool is_steady_program(struct incident *self, const struct state *state, 
     if (state->subject->runs_in_real_time) {
         return state_is_ready(state) && !state_needs_heal(state) &&
                (caused_us < state->ready_us ||
-                now_us >= time_plus(since_us, state->elect.timers.vote_timeout_us));
+                now_us >= time_plus(since_us, state->cluster.timers.vote_timeout_us));
     }
 
     /* Agreement on the old leader means nothing until the nodes can have noticed the cause. */
     const bool has_noticed = incident_find_step(self, INCIDENT_LEAD, leader, true) != NULL ||
-                             now_us >= time_plus(caused_us, state->elect.timers.vote_timeout_us);
+                             now_us >= time_plus(caused_us, state->cluster.timers.vote_timeout_us);
     return (has_noticed && set_equal(side, running) &&
             state_agreed_leader(state, running, now_us) == leader) ||
-           now_us >= time_plus(since_us, STEADY_HOPS * state->elect.timers.hop_us);
+           now_us >= time_plus(since_us, STEADY_HOPS * state->cluster.timers.hop_us);
 }
 
 /* Returns true if the sole leader leads steadily: it has had a majority since the last fault, and
@@ -557,7 +557,7 @@ static bool is_steady(struct incident *self, const struct state *state, uint8_t 
     /* Compute when the heartbeat that granted the lease was sent.  The lease runs on the leader's
      * clock. */
     const int64_t rate_ppm = PPM_PER_ONE + state->drift_ppm[leader],
-                  local_lease_us = state->elect.timers.lease_us;
+                  local_lease_us = state->cluster.timers.lease_us;
     /* The lease's length in the cluster's time is local_lease_us * PPM_PER_ONE / rate_ppm, computed
      * in two parts so that it cannot overflow. */
     const int64_t lease_us = local_lease_us / rate_ppm * PPM_PER_ONE +
@@ -570,12 +570,12 @@ static bool is_steady(struct incident *self, const struct state *state, uint8_t 
     const bool agreed = state_agreed_leader(state, side, now_us) == leader;
 
     /* Without a quorum each side has a leader of its own. */
-    if (state->elect.policy == QUORUM_NONE)
+    if (state->cluster.policy == QUORUM_NONE)
         return agreed && set_equal(side, state_running(state));
 
     const struct incident_step *lead = incident_find_step(self, INCIDENT_LEAD, leader, true);
     const int64_t since_us = lead != NULL ? lead->t_us : incident_last_cause_us(self, false);
-    return agreed || sent_us > since_us + state->elect.timers.vote_timeout_us;
+    return agreed || sent_us > since_us + state->cluster.timers.vote_timeout_us;
 }
 
 /* Ends the incident, making sure that its last step, apart from damage, names the leader. */
@@ -643,12 +643,12 @@ static void advance_time(struct incident *self, const struct state *state, int64
         if (t_us > now_us || t_us == TIME_NEVER)
             break;
 
-        for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        for (uint8_t i = 0; i < state->cluster.node_count; i++) {
             if (state->node[i].has_led && state->node[i].lease_until_us == t_us)
                 add_lease_expiry(self, state, i, t_us);
         }
 
-        for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        for (uint8_t i = 0; i < state->cluster.node_count; i++) {
             if (state->node[i].vote_until_us == t_us)
                 add_vote_expiry(self, state, i, t_us);
         }
@@ -684,12 +684,12 @@ static void record_event(struct incident *self, const struct state *before,
 static void on_election_event(struct incident *self, const struct state *before,
                               const struct event *event) {
     const bool is_message = (event->kind == EVENT_SEND || event->kind == EVENT_DROP) &&
-                            event->origin < before->elect.nodes;
+                            event->origin < before->cluster.node_count;
     if (is_message && event->kind == EVENT_DROP && event->message == MESSAGE_HEARTBEAT)
         on_heartbeat_drop(self, before, event);
     else if (is_message && !self->is_over)
         on_denial(self, before, event);
-    if (event->node >= before->elect.nodes)
+    if (event->node >= before->cluster.node_count)
         return;
 
     if (event->kind == EVENT_PRE_VOTE)
@@ -723,7 +723,7 @@ void incident_handle_event(struct incident *self, const struct state *before,
 
     if (event->kind == EVENT_VIOLATION)
         on_violation(self, before, event);
-    if (event->node >= before->elect.nodes)
+    if (event->node >= before->cluster.node_count)
         return;
 
     if (event->kind == EVENT_LEASE)

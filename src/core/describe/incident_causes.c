@@ -98,13 +98,13 @@ static void on_stop(struct incident *self, const struct state *before, const str
  * Nothing else would explain the loss of leadership. */
 static void on_membership(struct incident *self, const struct state *before,
                           const struct event *event) {
-    const struct elect_config *elect = &before->elect;
+    const struct cluster_config *cluster = &before->cluster;
     const struct node_set joined = set_minus(event->members, before->members);
     const uint8_t leader = state_leader(before, event->t_us);
     if (leader == NODE_NONE || set_count(joined) != 1 || !state_reaches_quorum(before, leader))
         return;
 
-    if (!quorum_reached(elect->policy, elect->nodes, event->members,
+    if (!quorum_reached(cluster->policy, cluster->node_count, event->members,
                         state_component(before, leader)))
         incident_add_step(self, before, INCIDENT_JOIN, event->t_us, set_first(joined));
 }
@@ -456,7 +456,7 @@ static void add_clocks(struct incident *self, const struct state *before,
     struct node_set nodes = command->nodes;
 
     /* `clock all resync` does not change clocks that were correct. */
-    for (uint8_t i = 0; i < before->elect.nodes && command->step_us == 0; i++) {
+    for (uint8_t i = 0; i < before->cluster.node_count && command->step_us == 0; i++) {
         if (before->clock_offset_us[i] == 0)
             nodes = set_without(nodes, i);
     }
@@ -521,7 +521,7 @@ void incident_causes_handle_event(struct incident *self, const struct state *bef
         self->arrival_event = before->event_count;
     if (event->kind == EVENT_MEMBERSHIP)
         on_membership(self, before, event);
-    if (event->node >= before->elect.nodes)
+    if (event->node >= before->cluster.node_count)
         return;
 
     const struct node_set node = set_of(event->node);

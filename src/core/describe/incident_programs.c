@@ -50,7 +50,7 @@ void incident_programs_set_reason(const struct incident *self, const struct stat
 }
 
 static bool are_candidates(const struct incident_step *step, const struct state *state) {
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (set_has(step->nodes, i) && state->node[i].role != ROLE_CANDIDATE)
             return false;
     }
@@ -147,8 +147,8 @@ static void add_role_step(struct incident *self, const struct state *before,
                           const struct event *event, enum incident_step_kind kind,
                           const char *role_name) {
     struct incident_step *step = incident_mergeable_step(self, before, kind, event->t_us);
-    for (uint8_t i = 0; i < before->elect.nodes && step != NULL && kind == INCIDENT_CUSTOM_ROLE;
-         i++) {
+    for (uint8_t i = 0;
+         i < before->cluster.node_count && step != NULL && kind == INCIDENT_CUSTOM_ROLE; i++) {
         if (set_has(step->nodes, i) && !text_equal(self->node[i].role, role_name))
             step = NULL;
     }
@@ -211,7 +211,7 @@ static void on_failure(struct incident *self, const struct state *before,
         incident_find_involving(self, INCIDENT_NO_CANDIDATE, NODE_NONE, NODE_NONE) != NULL)
         return;
 
-    for (uint8_t i = 0; i < before->elect.nodes; i++) {
+    for (uint8_t i = 0; i < before->cluster.node_count; i++) {
         const char *role = self->node[i].role;
         if (before->node[i].live && role[0] != '\0' && !text_equal(role, "follower"))
             return;
@@ -268,7 +268,7 @@ static void on_deliver(struct incident *self, const struct state *before,
 
 void incident_programs_handle_event(struct incident *self, const struct state *before,
                                     const struct event *event) {
-    const uint8_t nodes = before->elect.nodes;
+    const uint8_t nodes = before->cluster.node_count;
     const bool is_message = (event->kind == EVENT_SEND || event->kind == EVENT_DELIVER) &&
                             before->subject->speaks_node_protocol && event->from < nodes &&
                             event->to < nodes && event->from != event->to;

@@ -180,7 +180,7 @@ struct incident_step *incident_mergeable_step(struct incident *self, const struc
     if (step == NULL)
         return NULL;
 
-    const int64_t round_us = state->elect.nodes * state->elect.timers.hop_us;
+    const int64_t round_us = state->cluster.node_count * state->cluster.timers.hop_us;
     const int64_t window_us =
         incident_step_is_cause(step) ? MERGE_WINDOW_US : time_max(MERGE_WINDOW_US, round_us);
     return t_us - step->first_us <= window_us ? step : NULL;
@@ -232,7 +232,7 @@ struct incident_step incident_step_make(const struct state *state, int kind, int
     step.nodes = node < NODES_MAX ? set_of(node) : SET_EMPTY;
     step.other = NODE_NONE;
     step.competing_leader = NODE_NONE;
-    step.node_count = state->elect.nodes;
+    step.node_count = state->cluster.node_count;
     if (state->subject->has_known_rules) {
         step.voter_count = set_count(state_voters(state));
         step.quorum_size = state_quorum_size(state);

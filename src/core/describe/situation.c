@@ -8,7 +8,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"
 #include "core/election/timers.h"
@@ -36,7 +36,7 @@ static struct phrase term_suffix(uint32_t term) {
 /* Lists the nodes with the terms of their leases: "A (term 1) and B (term 2)". */
 static struct phrase format_lease_terms(const struct state *state, struct node_set set) {
     struct text list = text_local(EXPLANATION_TEXT_BYTES);
-    for (uint8_t node = 0, index = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0, index = 0; node < state->cluster.node_count; node++) {
         if (!set_has(set, node))
             continue;
         text_append_separator(&list, index++, set_count(set), " and ");
@@ -50,10 +50,11 @@ static struct phrase format_lease_terms(const struct state *state, struct node_s
  * whom it follows. */
 static struct node_set non_acknowledging_nodes(const struct state *state, uint8_t leader,
                                                int64_t now_us) {
-    struct node_set set = set_intersect(
-        state_running(state), state_nodes_needing_leader(state, set_all(state->elect.nodes)));
+    struct node_set set =
+        set_intersect(state_running(state),
+                      state_nodes_needing_leader(state, set_all(state->cluster.node_count)));
     bool reported = !state->subject->reports_roles;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (state_accepted_leader(state, node, now_us) == leader)
             set = set_without(set, node);
         reported |= state->node[node].follows != NODE_NONE;
@@ -64,8 +65,8 @@ static struct node_set non_acknowledging_nodes(const struct state *state, uint8_
 
 /* Returns the first two nodes of `set` that are in the same term, or the empty set. */
 static struct node_set pair_in_one_term(const struct state *state, struct node_set set) {
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        for (uint8_t j = i + 1; j < state->elect.nodes; j++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
+        for (uint8_t j = i + 1; j < state->cluster.node_count; j++) {
             if (set_has(set, i) && set_has(set, j) && state->node[i].term == state->node[j].term)
                 return set_with(set_of(i), j);
         }
@@ -78,7 +79,7 @@ static struct node_set pair_in_one_term(const struct state *state, struct node_s
 static struct node_set nodes_with_status(const struct state *state, enum node_status status,
                                          int64_t now_us) {
     struct node_set set = SET_EMPTY;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (state->subject->has_known_rules && !state_reaches_quorum(state, node))
             continue;
         if (state_status(state, node, now_us) == status)
@@ -95,7 +96,7 @@ struct node_set situation_leaders(const struct state *state, int64_t now_us) {
 }
 
 bool situation_has_only_stale_leaders(const struct state *state, struct node_set leaders) {
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const struct state_node *node_state = &state->node[node];
         if (set_has(leaders, node) &&
             (node_state->term == TERM_NONE || node_state->lease_until_us != TIME_NEVER))
@@ -106,7 +107,7 @@ bool situation_has_only_stale_leaders(const struct state *state, struct node_set
 }
 
 bool situation_any_node_started(const struct state *state) {
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (state->node[node].started)
             return true;
     }
@@ -136,15 +137,15 @@ static enum advice advice_for_quorum(const struct state *state) {
 /* Returns true if a vote is binding for longer than the lease that it grants.  Only the run's
  * settings or excessive clock drift can make this false. */
 static bool votes_outlast_leases(const struct state *state) {
-    const struct elect_config *elect = &state->elect;
-    for (uint8_t node = 0; node < elect->nodes; node++) {
+    const struct cluster_config *cluster = &state->cluster;
+    for (uint8_t node = 0; node < cluster->node_count; node++) {
         if (!state_drift_is_allowed(state, node))
             return false;
     }
 
     /* Votes must count, no rule may be broken, and the timers must satisfy all inequalities. */
-    return elect->policy != QUORUM_NONE && elect->broken_rules.bits == 0 &&
-           timers_first_violation(&elect->timers) == INEQUALITY_COUNT;
+    return cluster->policy != QUORUM_NONE && cluster->broken_rules.bits == 0 &&
+           timers_first_violation(&cluster->timers) == INEQUALITY_COUNT;
 }
 
 /* Describes several lease holders in the built-in election.  If fencing has already rejected a
@@ -154,11 +155,11 @@ static struct phrase describe_split_brain(const struct state *state, struct node
     const struct phrase names = format_lease_terms(state, leaders);
     out->severity = SITUATION_BAD;
     out->advice = ADVICE_EXPLAIN;
-    if (state->elect.policy == QUORUM_NONE &&
-        state_are_partitioned(state, leaders, set_all(state->elect.nodes)))
+    if (state->cluster.policy == QUORUM_NONE &&
+        state_are_partitioned(state, leaders, set_all(state->cluster.node_count)))
         return phrase_format("each side has its own leader, because none needs a majority");
 
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (!set_has(leaders, node) || state->node[node].rejected_writes == 0)
             continue;
         if (!set_is_empty(pair_in_one_term(state, leaders)))
@@ -175,7 +176,7 @@ static struct phrase describe_split_brain(const struct state *state, struct node
  * so a leader without a term counts as the newest. */
 static uint8_t newest_leader(const struct state *state, struct node_set leaders) {
     uint8_t newest = set_first(leaders);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (set_has(leaders, node) && state->node[node].term > state->node[newest].term)
             newest = node;
     }
@@ -214,7 +215,7 @@ static struct phrase describe_polled_leaders(const struct state *state, struct n
 }
 
 static const char *voters_noun(const struct state *state) {
-    return set_count(state_voters(state)) < state->elect.nodes ? "voters" : "nodes";
+    return set_count(state_voters(state)) < state->cluster.node_count ? "voters" : "nodes";
 }
 
 /* Describes several leaders among programs.  This is only a warning if the old leaders are merely
@@ -278,10 +279,10 @@ static struct phrase describe_not_following(const struct state *state, struct no
 static struct phrase describe_running_nodes(const struct state *state) {
     const uint8_t running = set_count(state_running(state));
     /* With two nodes both are running: the callers handle a single running node first. */
-    if (state->elect.nodes == 2)
+    if (state->cluster.node_count == 2)
         return phrase_format("both nodes");
-    return phrase_format(running == state->elect.nodes ? "all %u nodes" : "the %u running nodes",
-                         running);
+    return phrase_format(
+        running == state->cluster.node_count ? "all %u nodes" : "the %u running nodes", running);
 }
 
 /* Describes the nodes that are down or paused.  Empty if all nodes run. */
@@ -331,7 +332,7 @@ static struct phrase describe_lease_problem(const struct state *state, uint8_t l
  * reduced membership, normal operation. */
 static struct phrase describe_lease_holder(const struct state *state, uint8_t leader,
                                            int64_t now_us, struct situation *out) {
-    const bool counts_votes = state->elect.policy != QUORUM_NONE;
+    const bool counts_votes = state->cluster.policy != QUORUM_NONE;
     const char *name = node_name(leader);
 
     /* An expired leader in the same term violates election safety.  In another term it is
@@ -379,16 +380,16 @@ static struct phrase describe_lease_holder(const struct state *state, uint8_t le
     /* Under `quorum active`, half of all nodes or fewer can have a leader, which looks like a bug.
      */
     const uint8_t live = set_count(state_live(state));
-    if (state->elect.policy == QUORUM_ACTIVE && 2 * live <= state->elect.nodes)
+    if (state->cluster.policy == QUORUM_ACTIVE && 2 * live <= state->cluster.node_count)
         return phrase_format(
             "%s leads because only live nodes count; --quorum majority would need %u of %u", name,
-            state->elect.nodes / 2 + 1, state->elect.nodes);
+            state->cluster.node_count / 2 + 1, state->cluster.node_count);
 
     const struct phrase absent = describe_absent_nodes(state, out);
     if (!phrase_is_empty(&absent))
-        return phrase_format("%s, and %s leads without %s", absent.data, name,
-                             set_count(state_running(state)) + 1 == state->elect.nodes ? "it"
-                                                                                       : "them");
+        return phrase_format(
+            "%s, and %s leads without %s", absent.data, name,
+            set_count(state_running(state)) + 1 == state->cluster.node_count ? "it" : "them");
 
     const struct phrase names = describe_running_nodes(state);
     if (!counts_votes)
@@ -476,7 +477,7 @@ static struct phrase describe_no_program_leader(const struct state *state, int64
 
     /* If not every node votes, the panels do not make a missing majority obvious. */
     const struct node_set connected = state_main_component(state);
-    if (set_count(state_voters(state)) < state->elect.nodes && state_is_ready(state) &&
+    if (set_count(state_voters(state)) < state->cluster.node_count && state_is_ready(state) &&
         !state_is_majority(state, connected)) {
         out->severity = SITUATION_WARN;
         out->advice = advice_for_quorum(state);
@@ -496,9 +497,9 @@ static struct phrase describe_no_program_leader(const struct state *state, int64
         return phrase_format("%s still claims to lead, but its lease has expired",
                              node_name(expired));
 
-    for (uint8_t leader = 0; leader < state->elect.nodes; leader++) {
+    for (uint8_t leader = 0; leader < state->cluster.node_count; leader++) {
         struct node_set followers = set_without(state_running(state), leader);
-        for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        for (uint8_t node = 0; node < state->cluster.node_count; node++) {
             if (state->node[node].follows != leader)
                 followers = set_without(followers, node);
         }
@@ -521,8 +522,9 @@ static struct phrase describe_waiting_nodes(const struct state *state, struct no
                                             int64_t now_us) {
     uint8_t first = set_first(waiting);
     const uint8_t voted_for = state->node[first].voted_for;
-    bool bound = voted_for < state->elect.nodes; /* all are bound by a vote for the same node */
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    bool bound =
+        voted_for < state->cluster.node_count; /* all are bound by a vote for the same node */
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (!set_has(waiting, node))
             continue;
         if (state_next_pre_vote_us(state, node) < state_next_pre_vote_us(state, first))
@@ -563,7 +565,7 @@ static struct phrase describe_no_lease_holder(const struct state *state, int64_t
     const struct node_set voters = state_voters(state), connected = state_main_component(state);
     const uint8_t reachable_votes = state_count_votes(state, connected),
                   needed = state_quorum_size(state);
-    if (state->elect.policy != QUORUM_NONE && reachable_votes < needed) {
+    if (state->cluster.policy != QUORUM_NONE && reachable_votes < needed) {
         out->severity = SITUATION_WARN;
         if (state_quorum_is_pending(state))
             return phrase_format(
@@ -595,7 +597,7 @@ static struct phrase describe_no_lease_holder(const struct state *state, int64_t
         /* Between its role event and its first lease, a new leader still counts as a candidate. */
         if (state_lease_pending(state, node))
             return phrase_format("%s has won the election, and is about to get its lease", name);
-        if (state->elect.policy == QUORUM_NONE)
+        if (state->cluster.policy == QUORUM_NONE)
             return phrase_format("%s will lead when its announcement (◉) has gone round the ring",
                                  name);
         if (state_count_votes(state, state_votes_for(state, node)) >= needed)

@@ -24,7 +24,7 @@
 void view_init(struct view *self, const struct trace_header *header, const struct state *state) {
     memset(self, 0, sizeof *self);
     self->header = *header;
-    self->node_count = header->elect.nodes;
+    self->node_count = header->cluster.node_count;
     self->state = state;
     self->error_us = TIME_DISTANT_PAST;
     incident_init(&self->incident);
@@ -84,7 +84,7 @@ static bool is_notable(const struct view *self, const struct event *event) {
         return !event->accepted;
     case EVENT_MEMBERSHIP:
         /* The membership matters only if the quorum is based on it. */
-        return self->header.elect.policy == QUORUM_ACTIVE;
+        return self->header.cluster.policy == QUORUM_ACTIVE;
     case EVENT_DROP:
         return event->message != MESSAGE_ACKNOWLEDGEMENT && drop_table[event->drop_reason].arrived;
     case EVENT_SEND:
@@ -373,7 +373,7 @@ static void update_clients(struct side_clients *self, const struct state *before
         } else if (!self->is_partitioned && client->write == SIDE_ACKNOWLEDGED) {
             /* Once all follow one leader, its data wins. */
             const uint8_t leader =
-                state_agreed_leader(before, set_all(before->elect.nodes), before->now_us);
+                state_agreed_leader(before, set_all(before->cluster.node_count), before->now_us);
             if (leader == NODE_NONE)
                 continue;
             client->write = both && !set_has(client->side, leader) ? SIDE_LOST : SIDE_PRESERVED;

@@ -22,7 +22,7 @@
 #include "core/base/require.h"
 #include "core/base/time.h"
 #include "core/election/membership.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"
@@ -34,7 +34,7 @@ const char *const role_names[ROLE_COUNT] = { "follower", "candidate", "leader" }
 /* The arguments shared by all rules during one step. */
 struct step_context {
     struct elect *self;
-    const struct elect_config *config;
+    const struct cluster_config *config;
     struct membership membership;
     int64_t now_us;
     struct effects *out;
@@ -49,12 +49,12 @@ static bool can_vote(const struct step_context *step) {
 }
 
 static bool is_quorum(const struct step_context *step, struct node_set votes) {
-    return quorum_reached(step->config->policy, step->config->nodes, step->membership.members,
+    return quorum_reached(step->config->policy, step->config->node_count, step->membership.members,
                           votes);
 }
 
 /* Returns true if nodes may bypass the ring (rule 8). */
-static bool can_broadcast(const struct elect_config *config) {
+static bool can_broadcast(const struct cluster_config *config) {
     return config->policy != QUORUM_NONE &&
            !rule_is_broken(config->broken_rules, RULE_DIRECT_MESSAGES);
 }
@@ -300,7 +300,8 @@ static void collect_votes(const struct step_context *step, struct message *messa
 
 /* Returns true if every node that is not absent supports our last message. */
 static bool all_have_voted(const struct step_context *step) {
-    const struct node_set all = set_minus(set_all(step->config->nodes), step->membership.absent);
+    const struct node_set all =
+        set_minus(set_all(step->config->node_count), step->membership.absent);
     return set_is_empty(set_minus(all, step->self->collected_votes));
 }
 
@@ -435,13 +436,13 @@ static void on_own_message(const struct step_context *step, struct message messa
 
 /* Returns true if the next pre-vote is broadcast: an earlier one since the last vote produced no
  * leader, so the ring may be broken. */
-static bool is_retry(const struct elect *self, const struct elect_config *config) {
+static bool is_retry(const struct elect *self, const struct cluster_config *config) {
     return self->last_pre_vote_us != TIME_DISTANT_PAST && can_broadcast(config);
 }
 
 /* Returns this node's pre-vote delay, staggered so that the highest-priority node wins when all
  * start together.  A broadcast pre-vote is decided within TH, so retries are TH apart. */
-static int64_t pre_vote_stagger_us(const struct elect *self, const struct elect_config *config) {
+static int64_t pre_vote_stagger_us(const struct elect *self, const struct cluster_config *config) {
     const struct timers *timers = &config->timers;
     return self->id * (is_retry(self, config) ? timers->hop_timeout_us : timers->stagger_us);
 }
@@ -468,7 +469,7 @@ static void yield_to_candidate(const struct step_context *step, struct message m
         self->last_pre_vote_us = pre_vote_us;
 }
 
-int64_t elect_pre_vote_grace_us(const struct elect_config *config, uint8_t id, enum role role,
+int64_t elect_pre_vote_grace_us(const struct cluster_config *config, uint8_t id, enum role role,
                                 uint8_t origin, bool direct) {
     if (role != ROLE_FOLLOWER || origin >= id || direct)
         return 0;
@@ -481,7 +482,7 @@ int64_t elect_pre_vote_grace_us(const struct elect_config *config, uint8_t id, e
      * If it travels faster than the last heartbeat did, it meets votes that are about to expire.
      * These need not block it, because the vote request comes a round later.  Safety is unaffected:
      * rule 3 has no grace period. */
-    return (config->nodes - 1) * config->timers.hop_us;
+    return (config->node_count - 1) * config->timers.hop_us;
 }
 
 /* Rule 2: handles another node's pre-vote.  Supports and relays it if our vote has (nearly) expired
@@ -644,7 +645,7 @@ static void on_resignation(const struct step_context *step, struct message messa
 /* Acknowledges a message from another node and dispatches on its kind. */
 static void on_message(const struct step_context *step, struct message message) {
     const uint8_t id = step->self->id;
-    const uint8_t nodes = step->config->nodes;
+    const uint8_t nodes = step->config->node_count;
 
     if (message.from >= nodes || message.from == id || message.origin >= nodes)
         return;
@@ -754,7 +755,7 @@ static void rule_5_heartbeat(const struct step_context *step) {
         on_own_heartbeat(step, message);
 }
 
-int64_t elect_pre_vote_deadline_us(const struct elect *self, const struct elect_config *config) {
+int64_t elect_pre_vote_deadline_us(const struct elect *self, const struct cluster_config *config) {
     const struct timers *timers = &config->timers;
     int64_t deadline_us = self->vote_until_us;
     if (self->last_pre_vote_us != TIME_DISTANT_PAST &&
@@ -800,10 +801,10 @@ static void rule_1_pre_vote(const struct step_context *step) {
 
 /* ---- entry points ---- */
 
-void elect_start(struct elect *self, const struct elect_config *config, uint8_t id,
+void elect_start(struct elect *self, const struct cluster_config *config, uint8_t id,
                  struct hard_state hard_state, uint32_t hop_start, int64_t now_us,
                  struct effects *out) {
-    REQUIRE(id < config->nodes);
+    REQUIRE(id < config->node_count);
 
     out->count = 0;
     const bool storage_lost = rule_is_broken(config->broken_rules, RULE_STABLE_STORAGE);
@@ -833,7 +834,7 @@ void elect_start(struct elect *self, const struct elect_config *config, uint8_t 
     persist(&step, 0, NODE_NONE);
 }
 
-void elect_step(struct elect *self, const struct elect_config *config, const struct input *input,
+void elect_step(struct elect *self, const struct cluster_config *config, const struct input *input,
                 struct effects *out) {
     out->count = 0;
     const struct step_context step = { .self = self,
@@ -863,7 +864,7 @@ void elect_step(struct elect *self, const struct elect_config *config, const str
 
 /* ---- deadlines and invariants --------------------------------------------------- */
 
-int64_t elect_role_deadline_us(const struct elect *self, const struct elect_config *config) {
+int64_t elect_role_deadline_us(const struct elect *self, const struct cluster_config *config) {
     switch (self->role) {
     case ROLE_FOLLOWER:
         return elect_pre_vote_deadline_us(self, config);
@@ -881,7 +882,7 @@ int64_t elect_role_deadline_us(const struct elect *self, const struct elect_conf
     UNREACHABLE();
 }
 
-int64_t elect_deadline_us(const struct elect *self, const struct elect_config *config) {
+int64_t elect_deadline_us(const struct elect *self, const struct cluster_config *config) {
     int64_t deadline_us = elect_role_deadline_us(self, config);
     for (int i = 0; i < self->pending_hop_count; i++) {
         deadline_us = time_min(self->pending_hops[i].deadline_us, deadline_us);
@@ -889,8 +890,8 @@ int64_t elect_deadline_us(const struct elect *self, const struct elect_config *c
     return deadline_us;
 }
 
-void elect_check_invariants(const struct elect *self, const struct elect_config *config) {
-    ENSURE(self->id < config->nodes && self->pending_hop_count <= PENDING_HOPS_MAX);
+void elect_check_invariants(const struct elect *self, const struct cluster_config *config) {
+    ENSURE(self->id < config->node_count && self->pending_hop_count <= PENDING_HOPS_MAX);
 
     const bool leading = self->role != ROLE_FOLLOWER;
     ENSURE(leading == (self->next_heartbeat_us != TIME_DISTANT_PAST));
@@ -908,11 +909,11 @@ void elect_check_invariants(const struct elect *self, const struct elect_config 
            !timers_satisfy(&config->timers, INEQUALITY_VOTE_COVERS_LEASE));
 }
 
-void elect_set_ring(struct elect_config *config, const uint8_t *order, uint8_t nodes) {
+void elect_set_ring(struct cluster_config *config, const uint8_t *order, uint8_t nodes) {
     REQUIRE(nodes >= 1 && nodes <= NODES_MAX);
 
     struct node_set seen = SET_EMPTY;
-    config->nodes = nodes;
+    config->node_count = nodes;
     for (uint8_t i = 0; i < nodes; i++) {
         REQUIRE(order[i] < nodes && !set_has(seen, order[i]));
         seen = set_with(seen, order[i]);

@@ -3,13 +3,13 @@
 
 #include "core/base/time.h"
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 
 void leader_write_init(struct write_schedule *self) {
     *self = (struct write_schedule){ .next_us = TIME_DISTANT_PAST };
 }
 
-bool leader_write_step(struct write_schedule *self, const struct elect_config *config,
+bool leader_write_step(struct write_schedule *self, const struct cluster_config *config,
                        const struct elect *elect, int64_t now_us, struct leader_write *out) {
     if (!elect_is_leader(elect, now_us) || now_us < self->next_us)
         return false;

@@ -9,7 +9,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/membership.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/election/reasons.h"
 #include "core/network/elect_node.h"
@@ -25,16 +25,16 @@
 /* A reordered message is held back by up to this many hop delays. */
 enum { REORDER_HOPS_MAX = 4 };
 
-void network_init(struct network *self, const struct elect_config *config) {
-    REQUIRE(config->nodes >= 1 && config->nodes <= NODES_MAX);
+void network_init(struct network *self, const struct cluster_config *config) {
+    REQUIRE(config->node_count >= 1 && config->node_count <= NODES_MAX);
 
     memset(self, 0, sizeof *self);
     self->config = *config;
     self->kind = &elect_node_kind;
-    membership_init(&self->membership, config->nodes, &config->timers, config->broken_rules);
-    cuts_init(&self->cuts, config->nodes);
+    membership_init(&self->membership, config->node_count, &config->timers, config->broken_rules);
+    cuts_init(&self->cuts, config->node_count);
 
-    for (uint8_t i = 0; i < config->nodes; i++) {
+    for (uint8_t i = 0; i < config->node_count; i++) {
         self->node[i].hard_state.voted_for = NODE_NONE;
         self->node[i].clock.local_us = (i + 1) * CLOCK_SPACING_US;
     }
@@ -219,8 +219,8 @@ bool network_set_links(struct network *self, const struct command *command) {
     if (cuts_apply(&self->cuts, command))
         return true;
 
-    for (uint8_t from = 0; from < self->config.nodes; from++) {
-        for (uint8_t to = 0; to < self->config.nodes; to++) {
+    for (uint8_t from = 0; from < self->config.node_count; from++) {
+        for (uint8_t to = 0; to < self->config.node_count; to++) {
             struct network_link link = self->link[from][to];
 
             switch (command->kind) {
@@ -287,7 +287,7 @@ void network_command(struct network *self, const struct command *command) {
         return;
     }
 
-    for (uint8_t node = 0; node < self->config.nodes; node++) {
+    for (uint8_t node = 0; node < self->config.node_count; node++) {
         if (!set_has(command->nodes, node))
             continue;
 

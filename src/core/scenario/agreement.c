@@ -26,7 +26,7 @@ struct node_set agreement_reachable_from(const struct state *state, uint8_t lead
     struct node_set reached = set_intersect(running, set_of(leader)), before = SET_EMPTY;
     while (!set_equal(reached, before)) {
         before = reached;
-        for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        for (uint8_t node = 0; node < state->cluster.node_count; node++) {
             if (set_has(before, node))
                 reached = set_union(reached, set_minus(running, state->cuts.blocked[node]));
         }
@@ -40,7 +40,7 @@ static struct node_set in_non_follower_role(const struct state *state, struct no
                                             int64_t now_us) {
     const struct node_set silent = state_non_reporting(state, now_us);
     struct node_set found = SET_EMPTY;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const char *role = state->node[node].role_name;
         if (role_is_unresponsive(role) || (set_has(silent, node) && !role_is_follower(role)))
             found = set_with(found, node);
@@ -52,7 +52,7 @@ static struct node_set in_non_follower_role(const struct state *state, struct no
 int64_t agreement_rejoined_us(const struct state *state, uint8_t node) {
     /* A polled node often reports a follower role as soon as its process starts, so allow it the
      * duration of a failover. */
-    const int64_t grace_us = state->subject->is_polled ? state->elect.timers.vote_timeout_us
+    const int64_t grace_us = state->subject->is_polled ? state->cluster.timers.vote_timeout_us
                                                        : state_propagation_us(state);
     return time_plus(state->node[node].revived_us, grace_us);
 }
@@ -61,7 +61,7 @@ int64_t agreement_rejoined_us(const struct state *state, uint8_t node) {
 static struct node_set rejoining_nodes(const struct state *state, struct node_set relevant,
                                        int64_t now_us) {
     struct node_set found = set_intersect(relevant, state_non_reporting(state, now_us));
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (agreement_rejoined_us(state, node) <= now_us)
             found = set_without(found, node);
     }
@@ -107,7 +107,7 @@ void agreement_append_caveat(const struct state *state, struct node_set among, i
 static struct node_set dissenting_nodes(const struct state *state, struct node_set relevant,
                                         uint8_t leader, int64_t now_us) {
     struct node_set found = set_minus(relevant, state_non_reporting(state, now_us));
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (state_is_same_leader_group(state, state_accepted_leader(state, node, now_us), leader))
             found = set_without(found, node);
     }
@@ -134,7 +134,7 @@ void agreement_append_reasons(const struct state *state, struct node_set among, 
     if (!set_is_empty(unreachable))
         text_appendf(out, "; it cannot reach %s", short_set(unreachable).data);
 
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (set_has(wrong_role, node))
             text_appendf(out, "; %s is %s", node_name(node), state->node[node].role_name);
     }

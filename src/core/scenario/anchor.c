@@ -45,7 +45,7 @@ static bool targets_leader(const struct command *command, uint8_t leader, uint8_
 }
 
 struct participation participation_current(const struct state *state) {
-    const struct node_set all = set_all(state->elect.nodes);
+    const struct node_set all = set_all(state->cluster.node_count);
     const struct node_set stores = state->voters.by_status[VOTER_STATUS_STORE];
     const struct node_set electable = set_minus(state_electable(state), stores);
     const struct node_set voters = set_minus(voters_current(&state->voters), stores);
@@ -72,7 +72,7 @@ uint8_t anchor_leader(const struct anchor *self, const struct state *state, int6
 
     const struct node_set untargeted =
         set_minus(state_leaders(state, now_us), set_union(self->node, self->stale));
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (set_has(untargeted, node) &&
             state->node[node].lease_term == state->node[leader].lease_term)
             return node;
@@ -112,7 +112,7 @@ void anchor_handle_command(struct anchor *self, const struct command *command,
     const bool uses_leader =
         selectors_in_use(&targeted, 1u << SELECTOR_LEADER) ||
         (state->is_store && selectors_in_use(&targeted, 1u << SELECTOR_STORE_LEADER));
-    if (uses_leader || targets_leader(command, leader, state->elect.nodes) ||
+    if (uses_leader || targets_leader(command, leader, state->cluster.node_count) ||
         (selectors_in_use(&targeted, SELECTORS_GROUP) && !set_has(self->partitioned, leader)))
         move_to(self, state, leader);
 
@@ -152,7 +152,7 @@ void anchor_handle_condition(struct anchor *self, const struct unresolved_args *
 
 void anchor_handle_event(struct anchor *self, const struct state *state) {
     const uint8_t anchor = set_first(self->node);
-    const struct node_set all = set_all(state->elect.nodes);
+    const struct node_set all = set_all(state->cluster.node_count);
     self->down = state_down(state);
     if (anchor == NODE_NONE)
         return;
@@ -168,7 +168,7 @@ void anchor_handle_event(struct anchor *self, const struct state *state) {
     if (state->node[anchor].live && cuts_any(&state->cuts))
         self->partitioned = set_minus(all, cuts_group(&state->cuts, all, anchor));
 
-    for (uint8_t node = 0; node < state->elect.nodes && !set_is_empty(self->stale); node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count && !set_is_empty(self->stale); node++) {
         if (!state_is_leader(state, node, state->now_us) ||
             state->node[node].lease_term > self->term)
             self->stale = set_without(self->stale, node);

@@ -62,7 +62,7 @@ bool batch_validate(const struct scenario *scenario, const struct trace_header *
     for (const struct scenario_line *line = scenario->line; line < scenario->line + scenario->count;
          line++) {
         const char *reason = rejection_reason(line, is_read_only);
-        invariant_count += scenario_line_applies(line, header->elect.nodes) &&
+        invariant_count += scenario_line_applies(line, header->cluster.node_count) &&
                            condition_has_flag(&line->statement.condition, IS_INVARIANT);
         error->line = line->line;
         if (reason != NULL)
@@ -109,7 +109,7 @@ static struct node_set nodes_of(const struct command *command, uint8_t node_coun
 /* Records the commands, and passes the anchor that they may have moved on to later batches. */
 static void on_submit(struct batch *self, const struct runner *runner,
                       const struct runner_action *action) {
-    const uint8_t node_count = runner->state->elect.nodes;
+    const uint8_t node_count = runner->state->cluster.node_count;
     for (int i = 0; i < action->command_count && command_disturbs(&action->commands[i]); i++) {
         const size_t length = strlen(self->commands);
         struct text line = text_local(EVENT_TEXT_BYTES);
@@ -139,7 +139,7 @@ static void on_result(struct batch *self, const struct runner *runner,
 
     struct text failure = text_init(self->failure, sizeof self->failure);
     if (!action->is_met)
-        event_append_statement(action->text, &runner->state->elect.timers, &failure);
+        event_append_statement(action->text, &runner->state->cluster.timers, &failure);
 }
 
 /* Like runner_next(), but fails the batch if the runner's command does not take effect in time. */

@@ -121,7 +121,7 @@ const char *condition_unsupported_reason(const struct condition *self,
         return "a program that requests votes is a `candidate`";
 
     if (condition_property(self) >= PROPERTY_FIRST_CUSTOM ||
-        property_applies(self->property, run->subject, run->elect.policy))
+        property_applies(self->property, run->subject, run->cluster.policy))
         return NULL;
 
     return "this property is checked only in the built-in election; the nodes run programs";
@@ -333,7 +333,7 @@ bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
 
 int64_t condition_duration_us(const struct condition *self, const struct state *state) {
     return self->has_default_duration ? state->wait_timeout_us
-                                      : timers_duration_us(&state->elect.timers, self->duration);
+                                      : timers_duration_us(&state->cluster.timers, self->duration);
 }
 
 void condition_print(const struct condition *self, struct text *out) {
@@ -440,7 +440,7 @@ static struct node_set resolve(const struct condition *self, int list,
                                const struct condition_watch *watch, const struct state *state,
                                int64_t now_us) {
     if (!is_specified(self, list))
-        return set_all(state->elect.nodes);
+        return set_all(state->cluster.node_count);
 
     const struct selector_context context = context_of(watch, state, now_us);
     return set_union(list == WHO ? self->who : self->among,
@@ -504,7 +504,7 @@ static void record_expected_role(struct condition_watch *self, struct node_set w
 struct node_set condition_nodes_in_expected_role(const struct condition_watch *self,
                                                  const struct state *state) {
     struct node_set found = SET_EMPTY;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const char *role = self->expected_role[node];
         if (role[0] != '\0' && text_equal(role, state->node[node].role_name))
             found = set_with(found, node);
@@ -574,7 +574,7 @@ static struct node_set acting_leaders(const struct condition *self,
  * later term. */
 static bool is_sole_leader(const struct state *state, uint8_t leader, int64_t now_us) {
     const struct node_set running = state_running_leaders(state, now_us);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (node != leader && set_has(running, node) &&
             state->node[node].lease_term >= state->node[leader].lease_term)
             return false;
@@ -649,7 +649,7 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     const struct node_set who = resolve(self, WHO, watch, state, now_us);
     const struct node_set among = resolve(self, AMONG, watch, state, now_us);
     const struct node_set leaders = set_intersect(among, state_leaders(state, now_us));
-    const int64_t limit_us = timers_duration_us(&state->elect.timers, self->limit);
+    const int64_t limit_us = timers_duration_us(&state->cluster.timers, self->limit);
     struct node_set found = SET_EMPTY;
     watch->recheck_us = TIME_NEVER;
 
@@ -682,13 +682,13 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     case CONDITION_READY:
         return recovery_is_ready(state, who, now_us, &watch->recheck_us);
     case CONDITION_ROLE:
-        for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        for (uint8_t node = 0; node < state->cluster.node_count; node++) {
             if (set_has(who, node) && !has_role(self, state, node, now_us))
                 return false;
         }
         return !set_is_empty(who);
     case CONDITION_TERM:
-        for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        for (uint8_t node = 0; node < state->cluster.node_count; node++) {
             const uint32_t term = term_number(state->node[node].term);
             /* A starting node still has the term of its previous incarnation. */
             const bool is_starting = text_equal(role_of(state, node, now_us), ROLE_NAME_STARTING);
@@ -699,7 +699,7 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         /* With WHO, each of them must have reached the term; without it, any node will do. */
         return !set_is_empty(found) && (!is_specified(self, WHO) || set_equal(found, who));
     case CONDITION_LEASE:
-        for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        for (uint8_t node = 0; node < state->cluster.node_count; node++) {
             const int64_t lease_us = state->node[node].lease_until_us;
             if (lease_us == TIME_DISTANT_PAST || lease_us == TIME_NEVER)
                 continue; /* no lease, or an unlimited one */
@@ -769,7 +769,7 @@ static int64_t stale_until_us(const struct condition *self, const struct state *
         return TIME_DISTANT_PAST;
 
     int64_t last_start_us = 0;
-    for (uint8_t node = 0; node < state->elect.nodes; node++)
+    for (uint8_t node = 0; node < state->cluster.node_count; node++)
         last_start_us = time_max(last_start_us, state->node[node].revived_us);
     return last_start_us + state_propagation_us(state);
 }
@@ -855,7 +855,7 @@ bool condition_is_unsatisfiable(const struct condition_watch *self,
     if (condition->kind != CONDITION_OUTAGE)
         return false;
 
-    const int64_t limit_us = timers_duration_us(&state->elect.timers, condition->limit);
+    const int64_t limit_us = timers_duration_us(&state->cluster.timers, condition->limit);
     return longest_outage(self, state, now_us).length_us >= limit_us ||
            now_us >= state_first_leader_due_us(state, limit_us);
 }
@@ -870,7 +870,7 @@ int64_t condition_recheck_us(const struct condition_watch *self, const struct st
 
 /* Returns true if one of `nodes` leads without reaching a majority. */
 static bool leads_in_minority(const struct state *state, struct node_set nodes, int64_t now_us) {
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (set_has(nodes, node) && state_is_leader(state, node, now_us) &&
             !state_is_majority(state, state_component(state, node)))
             return true;
@@ -885,7 +885,7 @@ static bool needs_broken_node(const struct condition *self, const struct conditi
                               const struct state *state, int64_t now_us) {
     struct node_set broken =
         health_checks(state) != NULL ? health_checks(state)->broken(state, now_us) : SET_EMPTY;
-    for (uint8_t id = 0; id < state->elect.nodes; id++) {
+    for (uint8_t id = 0; id < state->cluster.node_count; id++) {
         /* It stays down or paused until a command says otherwise. */
         const struct state_node *node = &state->node[id];
         const bool is_stopped = node->live
@@ -927,14 +927,14 @@ struct condition_interval condition_failure_interval(const struct condition *sel
 
     if (self->kind == CONDITION_OUTAGE) {
         const struct outage outage = longest_outage(watch, state, now_us);
-        const int64_t limit_us = timers_duration_us(&state->elect.timers, self->limit);
+        const int64_t limit_us = timers_duration_us(&state->cluster.timers, self->limit);
         if (outage.length_us >= limit_us)
             return (struct condition_interval){ outage.from_us, outage.from_us + limit_us, true };
     }
 
     /* For a `for D` condition, only the events just before the failure are relevant. */
     if (self->is_sustained)
-        from_us = time_max(now_us - state->elect.timers.vote_timeout_us, 0);
+        from_us = time_max(now_us - state->cluster.timers.vote_timeout_us, 0);
     return (struct condition_interval){ time_min(from_us, now_us - 1), now_us, needs_leader };
 }
 
@@ -944,7 +944,7 @@ static void describe_leaders(const struct state *state, int64_t now_us, struct t
     if (set_is_empty(leaders))
         text_append(out, "nobody leads");
 
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (!set_has(leaders, node))
             continue;
         text_appendf(out, "%s%s leads", node == set_first(leaders) ? "" : ", ", node_name(node));
@@ -986,7 +986,7 @@ static void explain_leader(const struct condition *self, const struct condition_
 
 static void append_unhealthy(const struct state *state, struct node_set nodes, int64_t now_us,
                              struct text *out) {
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (!set_has(nodes, node))
             continue;
 
@@ -1069,7 +1069,7 @@ void condition_explain(const struct condition *self, const struct condition_watc
         outage_describe(&longest, out);
     }
 
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const struct state_node *node_state = &state->node[node];
         const char *name = node_name(node);
         const bool is_starting = text_equal(role_of(state, node, now_us), ROLE_NAME_STARTING);

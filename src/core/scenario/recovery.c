@@ -55,7 +55,7 @@ const char *recovery_unready_reason(const struct state *state, uint8_t node, int
 bool recovery_is_ready(const struct state *state, struct node_set nodes, int64_t now_us,
                        int64_t *recheck_us) {
     bool is_ready = !set_is_empty(nodes);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (!set_has(nodes, node) || recovery_unready_reason(state, node, now_us) == NULL)
             continue;
 
@@ -69,7 +69,7 @@ bool recovery_is_ready(const struct state *state, struct node_set nodes, int64_t
 
 void recovery_append_unready(const struct state *state, struct node_set nodes, int64_t now_us,
                              struct text *out) {
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const char *reason =
             set_has(nodes, node) ? recovery_unready_reason(state, node, now_us) : NULL;
         if (reason != NULL)

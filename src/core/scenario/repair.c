@@ -17,7 +17,7 @@ static struct node_set faulty_nodes(const struct state *state, enum command_kind
         return state->faulty_disks;
 
     struct node_set found = SET_EMPTY;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const struct command command = command_for(kind, set_of(node));
         const bool is_stopping = state->node[node].stop_cause == STOP_SHUTDOWN;
         if (!state_reflects_command(state, &command) || (kind == COMMAND_REVIVE && is_stopping))

@@ -179,7 +179,7 @@ static struct roles find_roles(const struct role_tracker *self, const struct com
         return by_name;
 
     uint16_t used = 0;
-    roles.implicit_group = find_implicit_group(command, self->leader, state->elect.nodes);
+    roles.implicit_group = find_implicit_group(command, self->leader, state->cluster.node_count);
     for (int i = 0; i < count; i++) {
         if (i + 1 == roles.implicit_group)
             continue;

@@ -12,7 +12,7 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/timers.h"
 #include "core/scenario/anchor.h"
 #include "core/scenario/condition.h"
@@ -28,7 +28,7 @@
 #include "core/trace/subject.h"
 
 static int64_t length_us(const struct runner *self, struct duration duration) {
-    return timers_duration_us(&self->state->elect.timers, duration);
+    return timers_duration_us(&self->state->cluster.timers, duration);
 }
 
 int64_t runner_due_us(const struct runner *self) {
@@ -273,7 +273,7 @@ static bool next_line(struct runner *self, int64_t done_us) {
     self->line_index++;
     self->done_us = done_us;
     while (self->line_index < self->line_count &&
-           !scenario_line_applies(&self->lines[self->line_index], self->state->elect.nodes))
+           !scenario_line_applies(&self->lines[self->line_index], self->state->cluster.node_count))
         self->line_index++;
     return false;
 }
@@ -310,7 +310,7 @@ static void print_statement(const struct runner *self, struct text *out) {
 
     statement_print(&statement, &written);
     if (self->state->has_new_timers)
-        event_append_statement(written.data, &self->state->elect.timers, out);
+        event_append_statement(written.data, &self->state->cluster.timers, out);
     else
         text_append(out, written.data);
 }
@@ -346,7 +346,7 @@ static bool report_result(struct runner *self, bool is_met, int64_t now_us, int6
                                                    self->start_us, now_us);
 
         struct text expanded = text_local(EVENT_TEXT_BYTES);
-        event_append_statement(out->text, &self->state->elect.timers, &expanded);
+        event_append_statement(out->text, &self->state->cluster.timers, &expanded);
         set_page_note(self, true, "failed: ", expanded.data);
         self->keeps_page_open = true;
     }
@@ -380,7 +380,7 @@ static bool is_wait_futile(const struct runner *self) {
         return false;
 
     bool started = false;
-    for (uint8_t node = 0; node < state->elect.nodes; node++)
+    for (uint8_t node = 0; node < state->cluster.node_count; node++)
         started |= state->node[node].started;
     return started && set_is_empty(state_live(state));
 }
@@ -467,7 +467,8 @@ static bool begin_watch(struct runner *self, int64_t now_us, struct runner_actio
  * awaited. */
 static struct node_set affected_nodes(const struct command *command, const struct state *state) {
     struct node_set affected = SET_EMPTY;
-    for (uint8_t node = 0; node < state->elect.nodes && !command_is_deferred(command); node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count && !command_is_deferred(command);
+         node++) {
         const struct state_node *node_state = &state->node[node];
         const bool live = node_state->live || !node_state->started; /* all nodes start at time 0 */
         if ((command_kills(command->kind) && live) ||
@@ -485,7 +486,7 @@ static struct node_set affected_nodes(const struct command *command, const struc
  * this allows for an old lease and its votes to expire, plus a pre-vote and an election (four trips
  * round the ring).  Other subjects use the wait timeout. */
 static int64_t leader_deadline_us(const struct runner *self) {
-    const struct timers *timers = &self->state->elect.timers;
+    const struct timers *timers = &self->state->cluster.timers;
     if (!self->state->subject->has_known_rules)
         return self->start_us + self->state->wait_timeout_us;
 
@@ -710,7 +711,7 @@ bool runner_awaits_page_turn(const struct runner *self) {
 /* Starts the current line once the page is turned and the line is due.  Lines marked `built-in` are
  * skipped for other subjects. */
 static bool await_line(struct runner *self, int64_t now_us, struct runner_action *out) {
-    const struct elect_config *elect = &self->state->elect;
+    const struct cluster_config *cluster = &self->state->cluster;
     if (runner_awaits_page_turn(self))
         return wait_until(TIME_NEVER, out);
     if (self->is_page_turned)
@@ -726,7 +727,7 @@ static bool await_line(struct runner *self, int64_t now_us, struct runner_action
         /* The delay lets a fault take effect; real processes need a failover time to notice it. */
         if (self->state->subject->runs_in_real_time &&
             !is_immediate(&self->lines[self->line_index])) {
-            const int64_t resume_us = runner_due_us(self) + elect->timers.vote_timeout_us;
+            const int64_t resume_us = runner_due_us(self) + cluster->timers.vote_timeout_us;
             if (now_us < resume_us)
                 return wait_until(resume_us, out);
             self->done_us = now_us;
@@ -780,7 +781,7 @@ int runner_pending_expectations(const struct runner *self) {
         return 0;
     return scenario_count_expectations(self->lines + self->line_index,
                                        self->line_count - self->line_index, self->state->subject,
-                                       self->state->elect.nodes);
+                                       self->state->cluster.node_count);
 }
 
 const char *runner_next_text(struct runner *self) {
@@ -801,7 +802,7 @@ bool runner_describe_wait(const struct runner *self, int64_t now_us, int64_t *si
 
     struct text written = text_local(EVENT_TEXT_BYTES), statement = text_local(EVENT_TEXT_BYTES);
     statement_print(runner_statement(self), &written);
-    event_append_statement(written.data, &self->state->elect.timers, &statement);
+    event_append_statement(written.data, &self->state->cluster.timers, &statement);
     *since_us = self->start_us;
     *until_us = TIME_NEVER;
 
@@ -811,7 +812,7 @@ bool runner_describe_wait(const struct runner *self, int64_t now_us, int64_t *si
         *until_us = runner_due_us(self);
         if (self->lines[self->line_index].is_built_in_only &&
             self->state->subject->runs_in_real_time)
-            *until_us += self->state->elect.timers.vote_timeout_us; /* see await_line() */
+            *until_us += self->state->cluster.timers.vote_timeout_us; /* see await_line() */
         if (runner_statement(self)->kind == STATEMENT_END)
             text_append(out, "the end of the scenario");
         else

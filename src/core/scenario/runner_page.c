@@ -32,7 +32,7 @@ bool runner_page_get(const struct runner *self, int64_t now_us, struct runner_pa
 
     if (out->steps == 0) {
         for (int i = 0; i < self->line_count; i++) {
-            out->steps += scenario_line_applies(&self->lines[i], self->state->elect.nodes);
+            out->steps += scenario_line_applies(&self->lines[i], self->state->cluster.node_count);
             if (i <= self->line_index)
                 out->step = out->steps;
         }

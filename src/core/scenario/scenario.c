@@ -510,10 +510,10 @@ int scenario_validate(const struct scenario *self, const struct trace_header *he
     /* The file is valid, but the command line has asked for fewer nodes. */
     const uint8_t named = count_named_nodes(self);
     if (settings_have(&self->settings, SETTING_NODES) && named <= self->settings.nodes &&
-        named > header->elect.nodes) {
+        named > header->cluster.node_count) {
         add_error(&errors, self->settings.line[SETTING_NODES], 1,
                   text_temp("this scenario needs %d nodes, since it names %s; the run has %d",
-                            named, node_name(named - 1), header->elect.nodes));
+                            named, node_name(named - 1), header->cluster.node_count));
         return errors.count;
     }
 
@@ -529,7 +529,7 @@ int scenario_validate(const struct scenario *self, const struct trace_header *he
 
         /* A name or selector that matches no node is an error even in a skipped line.  Unsupported
          * features matter only if the line is executed. */
-        if (!statement_check_nodes(&line->statement, header->elect.nodes, &error) ||
+        if (!statement_check_nodes(&line->statement, header->cluster.node_count, &error) ||
             (!skipped && !statement_check_supported(&line->statement, header, &error)))
             add_error(&errors, line->line, error.column > 1 ? error.column : line->column,
                       error.message);
@@ -548,13 +548,14 @@ bool scenario_check_restores(const struct scenario *self, const struct trace_hea
     int unnamed_count = 0; /* at most this many more nodes were backed up through selectors */
 
     for (const struct scenario_line *line = self->line; line < self->line + self->count; line++) {
-        if (is_skipped(line, header->subject) || !scenario_line_applies(line, header->elect.nodes))
+        if (is_skipped(line, header->subject) ||
+            !scenario_line_applies(line, header->cluster.node_count))
             continue;
 
         struct command command = line->statement.command;
         const unsigned selectors = line->statement.selectors.selectors[0];
         if ((selectors & ALL) != 0)
-            command.nodes = set_all(header->elect.nodes);
+            command.nodes = set_all(header->cluster.node_count);
         if (command.kind == COMMAND_BACKUP) {
             backed_up = set_union(backed_up, command.nodes);
             unnamed_count +=

@@ -7,7 +7,7 @@
 #include "core/base/reader.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/quorum.h"
 #include "core/election/rules.h"
 #include "core/election/timers.h"
@@ -520,20 +520,20 @@ bool settings_check_voters(const struct settings *self, struct statement_error *
 
 /* Copies the values, without marking them as specified. */
 static void copy_from_header(const struct trace_header *header, struct settings *out) {
-    const struct elect_config *elect = &header->elect;
+    const struct cluster_config *cluster = &header->cluster;
     settings_init(out);
-    out->nodes = elect->nodes;
-    out->ring.count = elect->nodes;
+    out->nodes = cluster->node_count;
+    out->ring.count = cluster->node_count;
     memcpy(out->ring.node, header->ring, sizeof out->ring.node);
-    out->quorum = elect->policy;
+    out->quorum = cluster->policy;
     out->seed = header->seed;
-    out->timers = elect->timers;
-    out->broken_rules = elect->broken_rules;
+    out->timers = cluster->timers;
+    out->broken_rules = cluster->broken_rules;
 
     /* A trace of the model checker gets the default engine. */
     out->engine = header->engine == ENGINE_SIM ? ENGINE_SIM : ENGINE_THREADS;
 
-    out->unsafe = timers_first_violation(&elect->timers) != INEQUALITY_COUNT;
+    out->unsafe = timers_first_violation(&cluster->timers) != INEQUALITY_COUNT;
     out->programs = header->programs;
     out->max_downtime_us = header->max_downtime_us;
 

@@ -10,7 +10,7 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/timers.h"
 #include "core/scenario/anchor.h"
 #include "core/scenario/condition.h"
@@ -288,7 +288,7 @@ static bool outranks(const struct state *state, uint8_t node, uint8_t other) {
 }
 
 static struct node_set store_nodes(const struct state *state) {
-    return state->is_store ? set_all(state->elect.nodes)
+    return state->is_store ? set_all(state->cluster.node_count)
                            : state->voters.by_status[VOTER_STATUS_STORE];
 }
 
@@ -303,7 +303,7 @@ static struct node_set find_store_leader(const struct state *state) {
         return found != NODE_NONE ? set_of(found) : SET_EMPTY;
     }
 
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const bool claims = state->node[node].live &&
                             text_equal(state->node[node].role_name, ROLE_NAME_STORE_LEADER);
         if (claims && (found == NODE_NONE || outranks(state, node, found)))
@@ -324,7 +324,7 @@ const char *selectors_missing_store_reason(const struct unresolved_args *selecto
 }
 
 struct selector_context selector_context_current(const struct state *state, uint8_t leader) {
-    return (struct selector_context){ .elect = &state->elect,
+    return (struct selector_context){ .cluster = &state->cluster,
                                       .leader = leader,
                                       .anchor = leader,
                                       .followers = selector_follower_candidates(state, leader),
@@ -338,10 +338,10 @@ struct selector_context selector_context_current(const struct state *state, uint
 static struct node_set first_follower(const struct selector_context *self) {
     /* A follower that was chosen earlier stays the same while nobody leads. */
     uint8_t node = self->leader != NODE_NONE ? self->leader : set_first(self->followers);
-    for (int place = 0; place < self->elect->nodes && node != NODE_NONE; place++) {
+    for (int place = 0; place < self->cluster->node_count && node != NODE_NONE; place++) {
         if (set_has(self->followers, node))
             return set_of(node);
-        node = self->elect->next[node];
+        node = self->cluster->next[node];
     }
 
     return SET_EMPTY;
@@ -352,7 +352,7 @@ static struct node_set non_participants(const struct selector_context *self) {
     const struct participation *participation = &self->participation;
     const struct node_set passive =
         set_intersect(participation->non_voters, participation->non_leaders);
-    const bool is_store_alone = set_equal(self->stores, set_all(self->elect->nodes));
+    const bool is_store_alone = set_equal(self->stores, set_all(self->cluster->node_count));
     return set_union(
         set_minus(passive, participation->admitted),
         set_union(is_store_alone ? SET_EMPTY : self->stores, kinds_non_members(&self->kinds)));
@@ -361,7 +361,7 @@ static struct node_set non_participants(const struct selector_context *self) {
 /* Returns the first node after the anchor in the ring that can lead, or else the first voter, as a
  * set that may be empty. */
 static struct node_set next_of(const struct selector_context *self) {
-    const uint8_t *next = self->elect->next;
+    const uint8_t *next = self->cluster->next;
     struct node_set voter = SET_EMPTY;
     for (uint8_t node = next[self->anchor]; node != self->anchor; node = next[node]) {
         if (kinds_of_node(&self->kinds, node) != KIND_MEMBER)
@@ -379,10 +379,10 @@ static struct node_set next_of(const struct selector_context *self) {
  * last other electable node, and non-member voters, are left to the majority.  The set is empty if
  * the anchor alone is half of the voters. */
 static struct node_set minority_of(const struct selector_context *self) {
-    const struct node_set all = set_all(self->elect->nodes);
+    const struct node_set all = set_all(self->cluster->node_count);
     const struct node_set voters = set_minus(all, self->participation.non_voters);
     const struct node_set electable = set_minus(all, self->participation.non_leaders);
-    const uint8_t *next = self->elect->next;
+    const uint8_t *next = self->cluster->next;
     struct node_set found = set_of(self->anchor);
     int places = (set_count(voters) - 1) / 2 - set_has(voters, self->anchor);
     if (places < 0)
@@ -400,7 +400,7 @@ static struct node_set minority_of(const struct selector_context *self) {
 }
 
 struct node_set selectors_resolve(const struct selector_context *self, uint16_t selectors) {
-    const struct node_set all = set_all(self->elect->nodes);
+    const struct node_set all = set_all(self->cluster->node_count);
     struct node_set found = has_selector(selectors, SELECTOR_ALL) ? all : SET_EMPTY;
     if (has_selector(selectors, SELECTOR_LEADER) && self->leader != NODE_NONE)
         found = set_with(found, self->leader);
@@ -497,7 +497,7 @@ int statement_resolve_commands(const struct statement *self, const struct select
     struct command command = self->command;
     /* A delay such as `2P` is converted only now; an absolute delay is already in the command. */
     if (self->selectors.delay.unit != DURATION_US)
-        command.delay_us = timers_duration_us(&context->elect->timers, self->selectors.delay);
+        command.delay_us = timers_duration_us(&context->cluster->timers, self->selectors.delay);
     /* Link commands are `heal`, `cut`, and message faults such as `delay` and `loss`.  `out` has
      * space for one command per link. */
     if (command_affects_links(&command) && (selectors[0] != 0 || selectors[1] != 0))
@@ -571,10 +571,10 @@ bool statement_check_nodes(const struct statement *self, uint8_t nodes,
                               node_name(nodes - 1));
 
     /* Whether a selector is empty does not depend on who leads, so assume that A does. */
-    struct elect_config ring = { .nodes = nodes };
+    struct cluster_config ring = { .node_count = nodes };
     for (uint8_t node = 0; node < nodes; node++)
         ring.next[node] = (node + 1) % nodes;
-    const struct selector_context context = { .elect = &ring, .leader = NODE_NONE, .anchor = 0 };
+    const struct selector_context context = { .cluster = &ring, .leader = NODE_NONE, .anchor = 0 };
     const struct condition *condition = &self->condition;
     const bool is_command = condition->kind == CONDITION_NONE;
     const struct unresolved_args *selectors = is_command ? &self->selectors : &condition->selectors;
@@ -640,7 +640,8 @@ static bool check_node_kinds(const struct statement *self, const struct trace_he
         if (message != NULL)
             return statement_fail(error, 1, "there is no %s: %s", kind_names[kind], message);
 
-        const uint8_t added = header->elect.nodes < NODES_MAX ? header->elect.nodes : NODES_MAX - 1;
+        const uint8_t added =
+            header->cluster.node_count < NODES_MAX ? header->cluster.node_count : NODES_MAX - 1;
         return statement_fail(error, 1, "this cluster has no %s; `kinds %s=%s` declares one",
                               kind_names[kind], node_name(added), kind_names[kind]);
     }

@@ -12,7 +12,7 @@
 #include "core/base/rng.h"
 #include "core/base/time.h"
 #include "core/election/membership.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/reasons.h"
 #include "core/network/elect_node.h"
 #include "core/network/frame.h"
@@ -56,7 +56,7 @@ void sim_links_changed(struct network *network, const struct command *command) {
     if (!command_changes_cuts(command))
         return;
 
-    for (uint8_t to = 0; to < self->network.config.nodes; to++) {
+    for (uint8_t to = 0; to < self->network.config.node_count; to++) {
         struct sim_entry *entry = self->head[to];
         link_entries(self, to, NULL, NULL);
 
@@ -121,13 +121,13 @@ static struct frame remove_frame(struct sim *self, struct sim_entry *entry) {
 }
 
 void sim_clear_frames(struct sim *self) {
-    for (uint8_t to = 0; to < self->network.config.nodes; to++) {
+    for (uint8_t to = 0; to < self->network.config.node_count; to++) {
         while (self->head[to] != NULL)
             (void)remove_frame(self, self->head[to]);
     }
 }
 
-void sim_init(struct sim *self, const struct elect_config *config, uint64_t seed) {
+void sim_init(struct sim *self, const struct cluster_config *config, uint64_t seed) {
     /* The large entry array is not cleared: each entry is written before use. */
     memset(self, 0, offsetof(struct sim, entries));
     network_init(&self->network, config);
@@ -186,7 +186,7 @@ static struct due_action next_action(const struct sim *self) {
     if (frame.at_us < due.at_us)
         due = frame;
 
-    for (uint8_t i = 0; i < network->config.nodes; i++) {
+    for (uint8_t i = 0; i < network->config.node_count; i++) {
         if (self->timer_us[i] < due.at_us && network_is_running(network, i))
             due = (struct due_action){ .kind = DUE_TIMER, .at_us = self->timer_us[i], .node = i };
     }
@@ -273,9 +273,9 @@ void sim_notify_idle(struct sim *self, struct event_sink *sink) {
 
 void sim_start(struct sim *self, struct event_sink *sink) {
     self->network.sink = sink;
-    for (uint8_t node = 0; node < self->network.config.nodes; node++)
+    for (uint8_t node = 0; node < self->network.config.node_count; node++)
         network_start(&self->network, node);
-    for (uint8_t node = 0; node < self->network.config.nodes; node++)
+    for (uint8_t node = 0; node < self->network.config.node_count; node++)
         collect_response(self, node);
 }
 
@@ -305,7 +305,7 @@ void sim_kill(struct sim *self, uint8_t node) {
 static void kill_or_revive(struct sim *self, const struct command *command) {
     const bool mid_response = command->kind == COMMAND_KILL && command->mid_response &&
                               self->network.kind->await_response != NULL;
-    for (uint8_t node = 0; node < self->network.config.nodes; node++) {
+    for (uint8_t node = 0; node < self->network.config.node_count; node++) {
         if (!set_has(command->nodes, node))
             continue;
         if (command->kind == COMMAND_REVIVE)
@@ -326,7 +326,7 @@ void sim_command(struct sim *self, const struct command *command, struct event_s
 /* ---- for the model checker ---- */
 
 static struct sim_entry *find_entry(const struct sim *self, uint64_t id) {
-    for (uint8_t to = 0; to < self->network.config.nodes; to++) {
+    for (uint8_t to = 0; to < self->network.config.node_count; to++) {
         for (struct sim_entry *first = self->head[to]; first != NULL; first = first->next) {
             struct sim_entry *entry = first;
             while (entry != NULL && entry->frame.id != id)

@@ -73,7 +73,7 @@ static void update_downtime(const struct state *self, int64_t t_us, enum outage_
         down->cause = cause;
 
     /* A leader that resumes after a pause acts again, but was not elected. */
-    const bool is_elected = cause == OUTAGE_LEASE && node < self->elect.nodes &&
+    const bool is_elected = cause == OUTAGE_LEASE && node < self->cluster.node_count &&
                             set_has(set_minus(leaders, out->leaders), node) &&
                             self->node[node].lease_granted_us == t_us;
     failovers_update(&out->failovers, self, t_us, leaders, out->serving,
@@ -108,7 +108,7 @@ void availability_update(const struct state *self, int64_t t_us, enum outage_cau
     out->until_us = TIME_NEVER;
     out->serving = SET_EMPTY;
 
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         if (!state_is_leader(self, i, t_us) || self->node[i].paused)
             continue;
 
@@ -153,7 +153,8 @@ int64_t state_first_leader_due_us(const struct state *self, int64_t limit_us) {
     if (self->availability.failovers.leader != NODE_NONE)
         return TIME_NEVER;
 
-    const int64_t allowed_us = time_plus(limit_us, ELECTIONS * self->elect.timers.vote_timeout_us);
+    const int64_t allowed_us =
+        time_plus(limit_us, ELECTIONS * self->cluster.timers.vote_timeout_us);
     return time_plus(self->ready_us, allowed_us);
 }
 

@@ -30,7 +30,7 @@ void failovers_init(struct failovers *self, bool is_multi_primary) {
 }
 
 static struct node_set cut_from(const struct state *state, uint8_t node) {
-    return set_minus(set_all(state->elect.nodes), cuts_two_way_peers(&state->cuts, node));
+    return set_minus(set_all(state->cluster.node_count), cuts_two_way_peers(&state->cuts, node));
 }
 
 /* Returns true if a link of the leader was cut after its election and is still cut. */
@@ -47,7 +47,7 @@ static bool has_new_cut(const struct failovers *self) {
 static bool reaches_majority(const struct state *state, uint8_t node) {
     const struct node_set reached =
         state->subject->has_known_rules
-            ? cuts_group(&state->cuts, set_all(state->elect.nodes), node)
+            ? cuts_group(&state->cuts, set_all(state->cluster.node_count), node)
             : cuts_two_way_peers(&state->cuts, node);
     return state_is_majority(state, reached);
 }
@@ -71,7 +71,7 @@ static bool leader_has_fault(const struct failovers *self, const struct state *s
 static bool is_within_fault(const struct failovers *self, const struct state *state, int64_t t_us) {
     if (self->fault_start_us == TIME_DISTANT_PAST)
         return false;
-    return t_us <= time_plus(self->fault_end_us, state->elect.timers.vote_timeout_us);
+    return t_us <= time_plus(self->fault_end_us, state->cluster.timers.vote_timeout_us);
 }
 
 /* Records a fault on the leader, unless one is ongoing or leadership is already lost. */
@@ -121,7 +121,7 @@ void failovers_handle_command(struct failovers *self, const struct state *state,
     self->is_repaired |= command_is_repair(command) && self->lost_us == TIME_DISTANT_PAST;
 
     const struct node_set cut = cut_from(state, self->leader);
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (!set_has(cut, i))
             self->cut_us[i] = TIME_DISTANT_PAST;
         else if (!set_has(self->cut_peers, i))
@@ -167,7 +167,7 @@ static bool is_caused_by_last_cut(const struct failovers *self, const struct sta
     if (state->subject->has_known_rules || self->last_command_us > lost_us)
         return false;
 
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (self->cut_us[i] != TIME_DISTANT_PAST && self->cut_us[i] == self->last_command_us &&
             reaches_majority(state, i))
             return true;
@@ -272,7 +272,7 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
         return;
     }
 
-    self->election_timeout_us = state->elect.timers.vote_timeout_us;
+    self->election_timeout_us = state->cluster.timers.vote_timeout_us;
     const bool is_reopened = failovers_is_reopened(self, t_us);
     if (self->leader != NODE_NONE)
         update_leader(self, state, t_us, leaders);
@@ -301,7 +301,7 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
         self->took_over_us = t_us;
 
     /* A remaining leader in a minority needs a successor from now on. */
-    for (uint8_t i = 0; i < state->elect.nodes && elected == NODE_NONE; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count && elected == NODE_NONE; i++) {
         if (set_has(self->cut_peers, i))
             self->cut_us[i] = t_us;
     }

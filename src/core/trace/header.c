@@ -22,7 +22,7 @@ struct short_text header_node_name(const struct trace_header *self, uint8_t node
 int64_t header_wait_timeout_us(const struct trace_header *self) {
     if (self->programs.wait_timeout_us > 0)
         return self->programs.wait_timeout_us;
-    return default_wait_timeout_us(self->subject, self->elect.timers.vote_timeout_us);
+    return default_wait_timeout_us(self->subject, self->cluster.timers.vote_timeout_us);
 }
 
 int64_t default_wait_timeout_us(const struct subject *subject, int64_t failover_us) {

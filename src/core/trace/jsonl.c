@@ -13,7 +13,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"
@@ -137,7 +137,7 @@ static const struct json_field *const program_events[EVENT_COUNT] = {
 #undef RECORD
 
 #define RECORD struct trace_header
-#define TIMER(name, member) RANGE(name, elect.timers.member, 1, TIMER_MAX_US, ALWAYS)
+#define TIMER(name, member) RANGE(name, cluster.timers.member, 1, TIMER_MAX_US, ALWAYS)
 #define KIND(name, kind) FIELD(name, SET, programs.kinds.declared[KIND_##kind], SET)
 
 static const struct json_field header_fields[] = {
@@ -145,16 +145,16 @@ static const struct json_field header_fields[] = {
     FIELD("program", TEXT, tool_version, ALWAYS),
     WORD("engine", engine, engine_names, , ALWAYS),
     FIELD("scenario", TEXT, scenario, ALWAYS),
-    FIELD("nodes", NODES, elect.nodes, ALWAYS),
+    FIELD("nodes", NODES, cluster.node_count, ALWAYS),
     FIELD("ring", RING, ring, ALWAYS),
-    WORD("quorum", elect.policy, quorum_table, .name, ALWAYS),
+    WORD("quorum", cluster.policy, quorum_table, .name, ALWAYS),
     FIELD("seed", SEED, seed, ALWAYS),
     OBJECT("timers_us", TIMER("hop", hop_us), TIMER("hop_timeout", hop_timeout_us),
            TIMER("heartbeat", heartbeat_us), TIMER("lease", lease_us),
            TIMER("vote_timeout", vote_timeout_us),
            TIMER("pre_vote_interval", pre_vote_interval_us)),
-    RANGE("drift_ppm", elect.timers.drift_ppm, 0, DRIFT_PPM_MAX, ALWAYS),
-    FIELD("broken", RULES, elect.broken_rules, ALWAYS),
+    RANGE("drift_ppm", cluster.timers.drift_ppm, 0, DRIFT_PPM_MAX, ALWAYS),
+    FIELD("broken", RULES, cluster.broken_rules, ALWAYS),
     FIELD("program_of_nodes", TEXT, programs.command, SET),
     FIELD("names", TEXT, programs.names, SET),
     FIELD("leader_sends", TEXT, programs.leader_sends, SET),
@@ -274,12 +274,12 @@ static void write_list(const struct json_field *field, const void *record,
     }
 
     for (enum rule rule = 0; field->type == FIELD_RULES && rule < RULE_COUNT; rule++) {
-        if (rule_is_broken(header->elect.broken_rules, rule))
+        if (rule_is_broken(header->cluster.broken_rules, rule))
             write_string(out, rule_table[rule].name);
     }
 
     /* The remaining types have one item for each node. */
-    for (uint8_t i = 0; i < header->elect.nodes; i++) {
+    for (uint8_t i = 0; i < header->cluster.node_count; i++) {
         if (field->type == FIELD_NODES)
             write_string(out, node_name(i));
         if (field->type == FIELD_RING)
@@ -389,7 +389,7 @@ static void write_fields(const struct json_field *fields, const void *record,
             number |= ((const uint8_t *)at)[i];
         if (field->when == WHEN_SET && number == (field->type == FIELD_NODE ? NODE_NONE : 0))
             continue;
-        if (field->when == WHEN_ACTIVE && header->elect.policy != QUORUM_ACTIVE)
+        if (field->when == WHEN_ACTIVE && header->cluster.policy != QUORUM_ACTIVE)
             continue;
 
         write_string(out, field->name);
@@ -826,7 +826,7 @@ static void read_subject(struct json_parser *parser, const char *object, struct 
     } while (index > 0 && !header_matches_subject(out));
 
     const char *problem = trace->check_header != NULL ? trace->check_header(out) : NULL;
-    if (out->elect.nodes == 1 && !(out->programs.is_store && out->subject->has_startup))
+    if (out->cluster.node_count == 1 && !(out->programs.is_store && out->subject->has_startup))
         problem = "`nodes` must list 2 to 10 consecutive nodes, starting with A";
     if (problem != NULL)
         fail(parser, "%s", problem);
@@ -852,10 +852,10 @@ static void read_header(struct json_parser *parser, const char *object, struct t
 
     /* The ranges in header_fields and the checks above satisfy the preconditions of
      * elect_set_ring() and timers_derive(). */
-    struct elect_config *elect = &out->elect;
-    const struct timers specified = elect->timers;
-    elect_set_ring(elect, out->ring, elect->nodes);
-    elect->timers = timers_derive(elect->nodes, elect->policy, &specified);
+    struct cluster_config *cluster = &out->cluster;
+    const struct timers specified = cluster->timers;
+    elect_set_ring(cluster, out->ring, cluster->node_count);
+    cluster->timers = timers_derive(cluster->node_count, cluster->policy, &specified);
     out->has_unknown_fields = header_has_unknown_fields(object);
     read_subject(parser, object, out);
 }
@@ -899,7 +899,9 @@ static void read_event(struct json_parser *parser, const char *object,
 enum err jsonl_read_line(const char *line, size_t length, const struct trace_header *header,
                          struct trace_line *out, int *column, struct err_info *info) {
     const struct subject *subject = header->subject != NULL ? header->subject : subjects_all()[0];
-    struct json_parser parser = { .record = "line", .nodes = header->elect.nodes, .info = info };
+    struct json_parser parser = { .record = "line",
+                                  .nodes = header->cluster.node_count,
+                                  .info = info };
     size_t error_offset;
     *column = 1;
 

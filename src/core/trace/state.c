@@ -75,11 +75,11 @@ static int64_t pre_vote_end_us(const struct state *self, const struct state_node
         return TIME_DISTANT_PAST;
     return time_plus(n->pre_vote_us, set_is_empty(n->awaited_replies)
                                          ? 1
-                                         : self->elect.timers.pre_vote_interval_us);
+                                         : self->cluster.timers.pre_vote_interval_us);
 }
 
 enum node_status state_status(const struct state *self, uint8_t node, int64_t now_us) {
-    REQUIRE(node < self->elect.nodes);
+    REQUIRE(node < self->cluster.node_count);
 
     const struct state_node *n = &self->node[node];
     if (!n->live)
@@ -116,7 +116,7 @@ uint8_t state_named_leader(const struct state *self, uint8_t node, int64_t now_u
 struct node_set state_supporters(const struct state *self, uint8_t leader) {
     struct node_set supporters =
         set_intersect(cuts_two_way_peers(&self->cuts, leader), state_running(self));
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         const uint32_t term = self->node[i].term;
         if (term != TERM_NONE && term > self->node[leader].term)
             supporters = set_without(supporters, i);
@@ -133,7 +133,7 @@ bool state_can_commit(const struct state *self, uint8_t leader) {
         return true;
 
     /* Check whether another node has had a lease in the same term. */
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         if (i != leader && self->node[i].has_led && self->node[i].term == n->term)
             return true;
     }
@@ -143,12 +143,12 @@ bool state_can_commit(const struct state *self, uint8_t leader) {
 }
 
 bool state_drift_is_allowed(const struct state *self, uint8_t node) {
-    return llabs(self->drift_ppm[node]) <= self->elect.timers.drift_ppm;
+    return llabs(self->drift_ppm[node]) <= self->cluster.timers.drift_ppm;
 }
 
 bool state_will_broadcast_pre_vote(const struct state *self, uint8_t node) {
-    return self->elect.policy != QUORUM_NONE &&
-           !rule_is_broken(self->elect.broken_rules, RULE_DIRECT_MESSAGES) &&
+    return self->cluster.policy != QUORUM_NONE &&
+           !rule_is_broken(self->cluster.broken_rules, RULE_DIRECT_MESSAGES) &&
            self->node[node].last_attempt_us != TIME_DISTANT_PAST;
 }
 
@@ -156,7 +156,7 @@ int64_t state_next_pre_vote_us(const struct state *self, uint8_t node) {
     if (!self->subject->has_known_rules)
         return TIME_NEVER;
 
-    const struct timers *timers = &self->elect.timers;
+    const struct timers *timers = &self->cluster.timers;
     const struct state_node *n = &self->node[node];
     /* A slot is the stagger between nodes, or the hop timeout for a broadcast. */
     const int64_t slot_us =
@@ -168,12 +168,12 @@ int64_t state_next_pre_vote_us(const struct state *self, uint8_t node) {
 }
 
 struct node_set state_votes_for(const struct state *self, uint8_t node) {
-    if (node >= self->elect.nodes)
+    if (node >= self->cluster.node_count)
         return SET_EMPTY; /* an event in a trace may have no node */
     /* A node that has just become a candidate has no VOTE event yet. */
     struct node_set voters = self->node[node].role != ROLE_FOLLOWER ? set_of(node) : SET_EMPTY;
 
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         const struct state_node *n = &self->node[i];
         if (n->voted_for == node && n->term == self->node[node].term)
             voters = set_with(voters, i);
@@ -202,7 +202,7 @@ struct node_set state_collected_votes(const struct state *self,
 
 struct node_set state_live(const struct state *self) {
     struct node_set set = SET_EMPTY;
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         if (self->node[i].live)
             set = set_with(set, i);
     }
@@ -210,12 +210,12 @@ struct node_set state_live(const struct state *self) {
 }
 
 struct node_set state_down(const struct state *self) {
-    return set_minus(set_all(self->elect.nodes), state_live(self));
+    return set_minus(set_all(self->cluster.node_count), state_live(self));
 }
 
 struct node_set state_running(const struct state *self) {
     struct node_set set = SET_EMPTY;
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         if (self->node[i].live && !self->node[i].paused)
             set = set_with(set, i);
     }
@@ -224,7 +224,7 @@ struct node_set state_running(const struct state *self) {
 
 struct node_set state_wiped(const struct state *self) {
     struct node_set wiped = SET_EMPTY;
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         if (self->node[i].is_wiped)
             wiped = set_with(wiped, i);
     }
@@ -233,7 +233,7 @@ struct node_set state_wiped(const struct state *self) {
 
 struct node_set state_restored(const struct state *self) {
     struct node_set restored = SET_EMPTY;
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         if (self->node[i].is_restored)
             restored = set_with(restored, i);
     }
@@ -246,7 +246,7 @@ struct node_set state_revivable(const struct state *self) {
 
 struct node_set state_resumable(const struct state *self) {
     struct node_set found = self->partly_paused;
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         if (self->node[i].paused_by_command)
             found = set_with(found, i);
     }
@@ -255,7 +255,7 @@ struct node_set state_resumable(const struct state *self) {
 
 struct node_set state_claimants(const struct state *self) {
     struct node_set set = SET_EMPTY;
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         if (self->node[i].live && self->node[i].role == ROLE_LEADER)
             set = set_with(set, i);
     }
@@ -264,7 +264,7 @@ struct node_set state_claimants(const struct state *self) {
 
 struct node_set state_leaders(const struct state *self, int64_t now_us) {
     struct node_set set = SET_EMPTY;
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         if (state_is_leader(self, i, now_us))
             set = set_with(set, i);
     }
@@ -282,7 +282,7 @@ struct node_set state_expired_leaders(const struct state *self, int64_t now_us) 
 
 struct node_set state_non_reporting(const struct state *self, int64_t now_us) {
     struct node_set set = SET_EMPTY;
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         const struct state_node *n = &self->node[i];
         if (!n->reports_no_leader || !n->live || n->paused)
             continue;
@@ -328,7 +328,7 @@ uint8_t state_leader(const struct state *self, int64_t now_us) {
         return first_primary(self, now_us);
 
     uint8_t best = NODE_NONE;
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         if (!state_is_leader(self, i, now_us))
             continue;
         if (best == NODE_NONE || self->node[i].lease_term > self->node[best].lease_term)
@@ -344,7 +344,7 @@ struct node_set state_nodes_needing_leader(const struct state *self, struct node
 
     const struct node_set voters = voters_current(&self->voters);
     struct node_set concerned = set_union(state_electable(self), state_claimants(self));
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         if (set_has(voters, i) && self->node[i].follows != NODE_NONE)
             concerned = set_with(concerned, i);
     }
@@ -367,7 +367,7 @@ uint8_t state_agreed_leader(const struct state *self, struct node_set among, int
     if (leader == NODE_NONE || !state_is_leader(self, leader, now_us))
         return NODE_NONE;
 
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         if (set_has(reporting, i) &&
             !state_is_same_leader_group(self, state_accepted_leader(self, i, now_us), leader))
             return NODE_NONE;
@@ -381,7 +381,7 @@ uint8_t state_agreed_leader(const struct state *self, struct node_set among, int
 int64_t state_propagation_us(const struct state *self) {
     /* Twice around the largest ring. */
     enum { HOPS = 20 };
-    return HOPS * self->elect.timers.hop_us;
+    return HOPS * self->cluster.timers.hop_us;
 }
 
 int64_t state_announced_us(const struct state *self, uint8_t leader) {
@@ -390,7 +390,7 @@ int64_t state_announced_us(const struct state *self, uint8_t leader) {
 
 int64_t state_next_change_us(const struct state *self, int64_t now_us) {
     int64_t next_us = TIME_NEVER;
-    for (const struct state_node *n = self->node; n < self->node + self->elect.nodes; n++) {
+    for (const struct state_node *n = self->node; n < self->node + self->cluster.node_count; n++) {
         const int64_t times_us[] = { n->lease_until_us, n->vote_until_us,
                                      pre_vote_end_us(self, n) };
         for (size_t i = 0; i < COUNT_OF(times_us); i++) {
@@ -405,7 +405,7 @@ int64_t state_next_change_us(const struct state *self, int64_t now_us) {
 /* ---- quorums and links ---- */
 
 struct node_set state_voters(const struct state *self) {
-    return self->elect.policy == QUORUM_ACTIVE ? self->members : voters_current(&self->voters);
+    return self->cluster.policy == QUORUM_ACTIVE ? self->members : voters_current(&self->voters);
 }
 
 struct node_set state_electable(const struct state *self) {
@@ -429,11 +429,11 @@ bool state_is_majority(const struct state *self, struct node_set nodes) {
 }
 
 uint8_t state_quorum_size(const struct state *self) {
-    return quorum_size(self->elect.policy, self->elect.nodes, self->members);
+    return quorum_size(self->cluster.policy, self->cluster.node_count, self->members);
 }
 
 bool state_is_quorum(const struct state *self, struct node_set votes) {
-    return quorum_reached(self->elect.policy, self->elect.nodes, self->members, votes);
+    return quorum_reached(self->cluster.policy, self->cluster.node_count, self->members, votes);
 }
 
 struct node_set state_component(const struct state *self, uint8_t node) {
@@ -457,7 +457,7 @@ struct node_set state_main_component(const struct state *self) {
 
 bool state_are_partitioned(const struct state *self, struct node_set nodes,
                            struct node_set relays) {
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         if (set_has(nodes, i) &&
             set_count(set_intersect(cuts_group(&self->cuts, relays, i), nodes)) > 1)
             return false;
@@ -466,11 +466,11 @@ bool state_are_partitioned(const struct state *self, struct node_set nodes,
 }
 
 bool state_quorum_is_pending(const struct state *self) {
-    if (self->elect.policy != QUORUM_ACTIVE || state_is_quorum(self, state_main_component(self)))
+    if (self->cluster.policy != QUORUM_ACTIVE || state_is_quorum(self, state_main_component(self)))
         return false;
 
     /* Eventually the members will be the live nodes. */
-    for (uint8_t node = 0; node < self->elect.nodes; node++) {
+    for (uint8_t node = 0; node < self->cluster.node_count; node++) {
         if (set_has(state_running(self), node) &&
             2 * set_count(state_component(self, node)) > set_count(state_live(self)))
             return true;
@@ -490,7 +490,7 @@ bool state_reaches_quorum(const struct state *self, uint8_t node) {
 }
 
 bool state_has_connected_quorum(const struct state *self) {
-    return timers_tolerate_lost_heartbeat(&self->elect.timers) &&
-           quorum_is_connected(self->elect.policy, self->elect.nodes, self->members,
+    return timers_tolerate_lost_heartbeat(&self->cluster.timers) &&
+           quorum_is_connected(self->cluster.policy, self->cluster.node_count, self->members,
                                state_running(self), self->cuts.blocked);
 }

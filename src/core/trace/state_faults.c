@@ -49,7 +49,7 @@ bool state_reflects_command(const struct state *self, const struct command *comm
     /* `index` is used only for link faults. */
     const int index = fault_index(command->kind);
     bool all = true;
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         const struct state_node *n = &self->node[i];
         const bool named = set_has(command->nodes, i);
 
@@ -91,7 +91,7 @@ bool state_reflects_command(const struct state *self, const struct command *comm
             if (!is_link_fault(command->kind))
                 return false;
             const int64_t *amount = index < 0 ? self->delay_us[i] : self->link_fault_ppm[index][i];
-            for (uint8_t to = 0; to < self->elect.nodes; to++) {
+            for (uint8_t to = 0; to < self->cluster.node_count; to++) {
                 all &= !names_link(command, i, to) || amount[to] == command_amount(command);
             }
         }
@@ -103,7 +103,7 @@ bool state_reflects_command(const struct state *self, const struct command *comm
 /* Records why the command's live nodes are about to stop.  `revive` kills a node that is still
  * shutting down. */
 static void record_stop_cause(struct state *self, const struct command *command) {
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         struct state_node *node = &self->node[i];
         if (!set_has(command->nodes, i) || !node->live)
             continue;
@@ -137,7 +137,7 @@ void state_apply_command(struct state *self, const struct command *command) {
 
     if (command->kind == COMMAND_BACKUP)
         self->backed_up = set_union(self->backed_up, command->nodes);
-    for (uint8_t i = 0; i < self->elect.nodes && command_replaces_disk(command->kind); i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count && command_replaces_disk(command->kind); i++) {
         if (!set_has(command->nodes, i) || !self->subject->runs_command)
             continue;
         self->node[i].is_wiped = command->kind == COMMAND_WIPE;
@@ -145,14 +145,14 @@ void state_apply_command(struct state *self, const struct command *command) {
     }
 
     /* drifted_us lets on_vote() recognize a vote that is only rescaled to the new rate. */
-    for (uint8_t i = 0; i < self->elect.nodes && command->kind == COMMAND_DRIFT; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count && command->kind == COMMAND_DRIFT; i++) {
         if (!set_has(command->nodes, i))
             continue;
         self->node[i].drifted_us = self->now_us;
         self->drift_ppm[i] = command->drift_ppm;
     }
 
-    for (uint8_t i = 0; i < self->elect.nodes && command->kind == COMMAND_CLOCK; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count && command->kind == COMMAND_CLOCK; i++) {
         if (set_has(command->nodes, i))
             self->clock_offset_us[i] = command_clock_offset_us(command, self->clock_offset_us[i]);
     }
@@ -164,10 +164,10 @@ void state_apply_command(struct state *self, const struct command *command) {
      * fault's bit stays set while any link has it. */
     const int index = fault_index(command->kind);
     self->link_faults &= ~(1u << command->kind);
-    for (uint8_t from = 0; from < self->elect.nodes; from++) {
+    for (uint8_t from = 0; from < self->cluster.node_count; from++) {
         int64_t *amount = index < 0 ? self->delay_us[from] : self->link_fault_ppm[index][from];
 
-        for (uint8_t to = 0; to < self->elect.nodes; to++) {
+        for (uint8_t to = 0; to < self->cluster.node_count; to++) {
             if (names_link(command, from, to))
                 amount[to] = command_amount(command);
             if (amount[to] != 0)

@@ -8,7 +8,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/reasons.h"
 #include "core/election/rules.h"
 #include "core/trace/availability.h"
@@ -45,9 +45,9 @@ static const struct state_node new_node = {
 
 void state_init(struct state *self, const struct trace_header *header) {
     /* To save time, the large in_flight array is not cleared. */
-    const struct elect_config *elect = &header->elect;
+    const struct cluster_config *cluster = &header->cluster;
     const struct subject *subject = header->subject;
-    REQUIRE(elect->nodes >= 1 && elect->nodes <= NODES_MAX);
+    REQUIRE(cluster->node_count >= 1 && cluster->node_count <= NODES_MAX);
 
     memset(self, 0, offsetof(struct state, in_flight));
     self->subject = header->subject;
@@ -56,18 +56,18 @@ void state_init(struct state *self, const struct trace_header *header) {
     self->responds_synchronously = header->engine != ENGINE_THREADS;
     self->forwards_resign = subject->speaks_node_protocol && !program_is_for_maelstrom(header);
     text_copy(self->leader_sends, sizeof self->leader_sends, header->programs.leader_sends);
-    self->elect = *elect;
+    self->cluster = *cluster;
 
-    for (uint8_t i = 0; i < elect->nodes; i++) {
+    for (uint8_t i = 0; i < cluster->node_count; i++) {
         self->node[i] = new_node;
         if (subject->reports_roles)
             self->node[i].term = TERM_NONE;
     }
 
     self->wait_timeout_us = header_wait_timeout_us(header);
-    cuts_init(&self->cuts, elect->nodes);
-    self->members = set_all(elect->nodes);
-    voters_init(&self->voters, elect->nodes,
+    cuts_init(&self->cuts, cluster->node_count);
+    self->members = set_all(cluster->node_count);
+    voters_init(&self->voters, cluster->node_count,
                 subject->reports_roles ? header->programs.voters : SET_EMPTY);
     if (subject->has_startup)
         voters_set_kinds(&self->voters, &header->programs.kinds);
@@ -107,7 +107,7 @@ static void on_start(struct state *self, struct state_node *node, const struct e
         failovers_handle_wipe(&self->availability.failovers, self, event->node, event->t_us);
     }
 
-    if (self->subject->has_known_rules && event->voted_for < self->elect.nodes)
+    if (self->subject->has_known_rules && event->voted_for < self->cluster.node_count)
         node->voted_for = event->voted_for;
 
     if (previous.started)
@@ -128,7 +128,7 @@ static void on_start(struct state *self, struct state_node *node, const struct e
  * after the vote. */
 static struct node_set possible_voters(const struct state *self, uint8_t candidate) {
     struct node_set were_running = state_running(self);
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         if (self->node[i].changed_us >= self->node[candidate].changed_us)
             were_running = set_with(were_running, i);
     }
@@ -171,16 +171,16 @@ static void on_role(struct state *self, struct state_node *node, const struct ev
 
     node->collected_votes = SET_EMPTY;
     node->resigned = event->reason == REASON_RESIGNED &&
-                     !rule_is_broken(self->elect.broken_rules, RULE_RESIGNED_GOES_LAST);
+                     !rule_is_broken(self->cluster.broken_rules, RULE_RESIGNED_GOES_LAST);
     if (!reason_is_step_down(event->reason) ||
-        rule_is_broken(self->elect.broken_rules, RULE_RELEASE))
+        rule_is_broken(self->cluster.broken_rules, RULE_RELEASE))
         return;
 
     /* By rules 6 and 9 it may vote for others immediately, but starts no pre-vote before its own
      * vote would have expired. */
     node->stepped_down = true;
     node->last_attempt_us =
-        time_max(node->vote_until_us, event->t_us) - self->elect.timers.pre_vote_interval_us;
+        time_max(node->vote_until_us, event->t_us) - self->cluster.timers.pre_vote_interval_us;
     node->vote_until_us = event->t_us;
 }
 
@@ -221,7 +221,7 @@ static void on_voters(struct state *self, const struct event *event) {
 /* Adopts a node's view of the voters once enough nodes share it. */
 static void adopt_voter_views(struct state *self) {
     const struct node_set proposers = voters_with_pending_view(&self->voters);
-    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
         if (!set_has(proposers, i))
             continue;
 
@@ -243,7 +243,7 @@ static bool follows_elected_leader(const struct state *self, const struct state_
 /* Applies an event that concerns only its own node, which must exist. */
 static void on_node_event(struct state *self, const struct event *event) {
     struct state_node *node = &self->node[event->node];
-    const uint8_t leader = event->leader < self->elect.nodes ? event->leader : NODE_NONE;
+    const uint8_t leader = event->leader < self->cluster.node_count ? event->leader : NODE_NONE;
     switch (event->kind) {
     case EVENT_START:
         on_start(self, node, event);
@@ -316,7 +316,7 @@ static void on_node_event(struct state *self, const struct event *event) {
         node->lease_term = event->term;
         node->votes = event->votes;
         node->follows = NODE_NONE;
-        for (uint8_t i = 0; i < self->elect.nodes; i++)
+        for (uint8_t i = 0; i < self->cluster.node_count; i++)
             self->node[i].follows_elected |= follows_elected_leader(self, &self->node[i]);
         break;
     case EVENT_FOLLOW:
@@ -331,7 +331,7 @@ static void on_node_event(struct state *self, const struct event *event) {
         state_end_pre_vote(node);
         break;
     case EVENT_RELEASE: /* its leader resigned: its pre-vote starts one slot early */
-        node->vote_until_us = event->t_us - self->elect.timers.stagger_us;
+        node->vote_until_us = event->t_us - self->cluster.timers.stagger_us;
         node->released_us = event->t_us;
         break;
     case EVENT_WRITE:
@@ -397,7 +397,7 @@ void state_apply_event(struct state *self, const struct event *event) {
         availability_update(self, event->t_us, OUTAGE_START, NODE_NONE, now);
         break;
     default:
-        if (event->node < self->elect.nodes)
+        if (event->node < self->cluster.node_count)
             on_node_event(self, event);
     }
 

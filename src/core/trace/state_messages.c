@@ -60,7 +60,8 @@ void state_apply_send(struct state *self, const struct event *event) {
     if (self->skips_messages)
         return;
     /* Message IDs start at 1. */
-    if (event->id == 0 || event->from >= self->elect.nodes || event->to >= self->elect.nodes)
+    if (event->id == 0 || event->from >= self->cluster.node_count ||
+        event->to >= self->cluster.node_count)
         return;
     if (self->in_flight_count == STATE_IN_FLIGHT_MAX) { /* discard the oldest quarter */
         self->in_flight_count -= STATE_IN_FLIGHT_MAX / 4;
@@ -69,7 +70,7 @@ void state_apply_send(struct state *self, const struct event *event) {
     }
 
     const int64_t latency_us =
-        time_plus(self->elect.timers.hop_us, self->delay_us[event->from][event->to]);
+        time_plus(self->cluster.timers.hop_us, self->delay_us[event->from][event->to]);
     struct state_message *message = &self->in_flight[self->in_flight_count++];
     *message = state_message_from_event(event, self->event_count);
     message->due_us = time_plus(event->t_us, latency_us);
@@ -101,11 +102,11 @@ static void on_deliver(struct state *self, const struct state_message *message) 
     } else if (pre_vote && has_priority) {
         /* The node yields and waits for one pre-vote interval, but only once for a broadcast
          * pre-vote.  No node yields under QUORUM_NONE or with `--break give-way`. */
-        if (self->elect.policy == QUORUM_NONE ||
-            rule_is_broken(self->elect.broken_rules, RULE_GIVE_WAY))
+        if (self->cluster.policy == QUORUM_NONE ||
+            rule_is_broken(self->cluster.broken_rules, RULE_GIVE_WAY))
             return;
         /* A node whose vote outlasts the grace period ignores the pre-vote. */
-        const int64_t grace_us = elect_pre_vote_grace_us(&self->elect, message->to, to->role,
+        const int64_t grace_us = elect_pre_vote_grace_us(&self->cluster, message->to, to->role,
                                                          message->origin, message->direct);
         if (time_plus(self->now_us, grace_us) < to->vote_until_us)
             return;
@@ -133,7 +134,7 @@ void state_apply_arrival(struct state *self, const struct event *event) {
     /* A heartbeat counts even if the receiver rejects it or its sender has given it up, but not
      * when it returns to its origin. */
     if (event->kind == EVENT_DELIVER && event_is_leader_heartbeat(event) &&
-        event->to < self->elect.nodes && event->to != event->origin)
+        event->to < self->cluster.node_count && event->to != event->origin)
         self->node[event->to].heartbeat_us = self->now_us;
 
     for (int i = self->in_flight_count - 1; i >= 0; i--) { /* most are recent */
@@ -151,7 +152,7 @@ void state_apply_arrival(struct state *self, const struct event *event) {
     if (event->kind != EVENT_DROP || event->message != MESSAGE_PRE_VOTE ||
         self->subject->has_message_types)
         return;
-    if (event->origin >= self->elect.nodes || event->drop_reason == DROP_SUPERSEDED)
+    if (event->origin >= self->cluster.node_count || event->drop_reason == DROP_SUPERSEDED)
         return;
     if (event->direct || drop_table[event->drop_reason].arrived)
         stop_waiting(&self->node[event->origin], responder_of(event));

@@ -117,7 +117,7 @@ static void add_outage_cpu_wait(struct cpu_waits *self, const struct outage *out
 static struct cpu_waits find_cpu_waits(const struct summary_source *source,
                                        const struct state *state, const struct availability *now,
                                        int64_t now_us) {
-    const int64_t failover_us = state->elect.timers.vote_timeout_us;
+    const int64_t failover_us = state->cluster.timers.vote_timeout_us;
     const struct failover *longest = &now->failovers.longest;
     struct cpu_waits found = { .busy = &state->busy };
     found.ready_us = state_is_ready(state) ? state->ready_us : 0;

@@ -56,8 +56,8 @@ static struct timers derive_timers(const struct explore_config *config, int64_t 
     const int64_t exact = PPM_PER_ONE, fast = exact + timers.drift_ppm,
                   slow = exact - timers.drift_ppm;
     /* A round must succeed although it waits a timeout for each of `unreachable` nodes. */
-    const int64_t nodes = config->elect.nodes, minority = time_max(1, (nodes - 1) / 2);
-    const int64_t unreachable = config->elect.policy == QUORUM_MAJORITY ? minority : nodes - 1;
+    const int64_t nodes = config->cluster.node_count, minority = time_max(1, (nodes - 1) / 2);
+    const int64_t unreachable = config->cluster.policy == QUORUM_MAJORITY ? minority : nodes - 1;
 
     /* The hop timeout exceeds the time for a hop and its acknowledgement.  A lease survives the
      * loss of one heartbeat.  A pre-vote returns before the next one is sent. */
@@ -82,7 +82,7 @@ static struct timers derive_timers(const struct explore_config *config, int64_t 
      * length of a vote when that rule is broken. */
     if (config->has_drift)
         timers.lease_us = scale_round_up(timers.lease_us, 1, 4) * 4;
-    if (rule_is_broken(config->elect.broken_rules, RULE_LEASE_WITHIN_VOTES))
+    if (rule_is_broken(config->cluster.broken_rules, RULE_LEASE_WITHIN_VOTES))
         timers.lease_us += timers.lease_us % 2;
     /* A vote on the fastest clock must outlast a lease on the slowest. */
     if (timers.vote_timeout_us == 0)
@@ -93,7 +93,7 @@ static struct timers derive_timers(const struct explore_config *config, int64_t 
 
 bool explore_configure(struct explore_config *self, int64_t unit_us) {
     static const uint8_t order[NODES_MAX] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 };
-    REQUIRE(self->elect.nodes >= NODES_MIN && self->elect.nodes <= EXPLORE_NODES_MAX);
+    REQUIRE(self->cluster.node_count >= NODES_MIN && self->cluster.node_count <= EXPLORE_NODES_MAX);
 
     const int64_t tick = self->has_drift ? 5 : 1;
     self->unit_us = unit_us;
@@ -102,9 +102,9 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
     if (!has_monotonic_terms(self))
         self->reductions &= (uint16_t)~(1 << REDUCE_TERMS);
 
-    elect_set_ring(&self->elect, order, self->elect.nodes);
+    elect_set_ring(&self->cluster, order, self->cluster.node_count);
 
-    struct timers *timers = &self->elect.timers;
+    struct timers *timers = &self->cluster.timers;
     *timers = derive_timers(self, tick);
     int64_t *const all[] = { &timers->hop_us,          &timers->hop_timeout_us,
                              &timers->heartbeat_us,    &timers->lease_us,
@@ -117,8 +117,8 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
         longest_us = time_max(longest_us, *all[i]);
     }
 
-    self->is_safe_config = self->elect.policy != QUORUM_NONE &&
-                           self->elect.broken_rules.bits == 0 &&
+    self->is_safe_config = self->cluster.policy != QUORUM_NONE &&
+                           self->cluster.broken_rules.bits == 0 &&
                            timers_satisfy(timers, INEQUALITY_VOTE_COVERS_LEASE);
     /* The join delay of a revived node and the membership delay must also fit into a packed
      * state. */
@@ -145,16 +145,16 @@ struct local_state_counts {
  * vote time.  A follower has that number for each node that it may have voted for. */
 static struct local_state_counts count_local_states(const struct explore_config *config) {
     const uint64_t vote_ends =
-        (uint64_t)(config->elect.timers.vote_timeout_us / config->unit_us) + 1;
+        (uint64_t)(config->cluster.timers.vote_timeout_us / config->unit_us) + 1;
     const uint64_t candidates = 2 * START_TERMS * vote_ends;
-    const uint64_t voted = candidates * config->elect.nodes;
+    const uint64_t voted = candidates * config->cluster.node_count;
     return (struct local_state_counts){ voted, 2 + voted + candidates };
 }
 
 uint64_t explore_initial_state_count(const struct explore_config *config) {
     const uint64_t choices = count_local_states(config).all;
-    uint64_t count = config->has_drift ? UINT64_C(1) << config->elect.nodes : 1;
-    for (int i = 0; config->has_arbitrary_start && i < config->elect.nodes; i++) {
+    uint64_t count = config->has_drift ? UINT64_C(1) << config->cluster.node_count : 1;
+    for (int i = 0; config->has_arbitrary_start && i < config->cluster.node_count; i++) {
         if (ckd_mul(&count, count, choices))
             return UINT64_MAX;
     }
@@ -185,11 +185,11 @@ void explore_set_arbitrary_state(const struct explore_config *config, uint64_t *
     elect->hard_state.term = (uint32_t)pop_digit(&choice, START_TERMS) + 1;
     /* The rest of `choice` is then the remaining vote time, in units. */
     elect->hard_state.voted_for =
-        is_candidate ? elect->id : (uint8_t)pop_digit(&choice, config->elect.nodes);
+        is_candidate ? elect->id : (uint8_t)pop_digit(&choice, config->cluster.node_count);
     elect->vote_until_us = (int64_t)choice * config->unit_us;
     if (is_candidate) { /* either new or about to time out */
         elect->role = ROLE_CANDIDATE;
-        elect->candidate_since_us = odd ? config->unit_us - config->elect.timers.lease_us : 0;
+        elect->candidate_since_us = odd ? config->unit_us - config->cluster.timers.lease_us : 0;
         elect->next_heartbeat_us = 0;
     } else if (odd) { /* it has just sent a pre-vote */
         elect->last_pre_vote_us = 0;

@@ -98,15 +98,15 @@ static inline bool has_slow_hops(const struct explore_config *config) {
 
 /* Returns true if the quorum size cannot change. */
 static inline bool has_fixed_quorum(const struct explore_config *config) {
-    return config->elect.policy != QUORUM_ACTIVE || config->bound[BOUND_KILLS] == 0;
+    return config->cluster.policy != QUORUM_ACTIVE || config->bound[BOUND_KILLS] == 0;
 }
 
 /* Returns false if a broken election rule (--break) lets a node return to an old term.  If terms
  * are monotonic, old terms can be dropped from the state. */
 static inline bool has_monotonic_terms(const struct explore_config *config) {
-    return !rule_is_broken(config->elect.broken_rules, RULE_STABLE_STORAGE) &&
-           !rule_is_broken(config->elect.broken_rules, RULE_TERM_ORDER) &&
-           !rule_is_broken(config->elect.broken_rules, RULE_REPLY_TERM);
+    return !rule_is_broken(config->cluster.broken_rules, RULE_STABLE_STORAGE) &&
+           !rule_is_broken(config->cluster.broken_rules, RULE_TERM_ORDER) &&
+           !rule_is_broken(config->cluster.broken_rules, RULE_REPLY_TERM);
 }
 
 static inline bool is_fault_budget_exhausted(const struct explore_state *self) {

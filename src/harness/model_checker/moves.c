@@ -13,7 +13,7 @@
 #include "core/base/require.h"
 #include "core/base/time.h"
 #include "core/election/membership.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/elect.h"
 #include "core/election/leader_write.h"
 #include "core/election/message.h"
@@ -96,7 +96,7 @@ static void add_message_moves(struct move_list *moves, uint8_t at) {
  */
 static void add_cuts(struct move_list *moves, bool due) {
     const struct explore_state *self = moves->state;
-    const uint8_t nodes = self->config->elect.nodes;
+    const uint8_t nodes = self->config->cluster.node_count;
     const bool every = !due || !has_reduction(self->config, REDUCE_CUTS);
     /* A link is busy if a message is in flight on it, or will be acknowledged over it. */
     struct node_set busy[EXPLORE_NODES_MAX] = {}; /* [from] */
@@ -121,7 +121,7 @@ static void add_cuts(struct move_list *moves, bool due) {
 /* Adds the node and link faults that the budget allows, and the repairs, which are free. */
 static void add_faults(struct move_list *moves, bool due) {
     const struct explore_state *self = moves->state;
-    const uint8_t nodes = self->config->elect.nodes, *left = self->faults_left;
+    const uint8_t nodes = self->config->cluster.node_count, *left = self->faults_left;
     bool cut = false;
 
     for (uint8_t i = 0; i < nodes; i++) {
@@ -160,7 +160,7 @@ static void add_faults(struct move_list *moves, bool due) {
 /* Returns the number of ticks to advance: one, or with `time jump` all ticks until the next event,
  * if no fault can begin or end meanwhile.  At most 100, to fit into a move. */
 static uint8_t ticks_to_advance(const struct explore_state *self) {
-    const struct elect_config *config = &self->config->elect;
+    const struct cluster_config *config = &self->config->cluster;
     const int64_t tick_us = self->config->tick_us;
     if (!has_reduction(self->config, REDUCE_JUMP) || self->inflight_count > 0)
         return 1;
@@ -170,7 +170,7 @@ static uint8_t ticks_to_advance(const struct explore_state *self) {
     /* Jump only if all nodes are up and connected: a revive, resume or heal could come in any
      * tick. */
     int64_t next_us = self->now_us + 100 * tick_us;
-    for (uint8_t i = 0; i < config->nodes; i++) {
+    for (uint8_t i = 0; i < config->node_count; i++) {
         const struct explore_node *node = &self->node[i];
         if (node->status != EXPLORE_NODE_UP || !set_is_empty(self->blocked[i]))
             return 1;
@@ -185,7 +185,7 @@ static uint8_t ticks_to_advance(const struct explore_state *self) {
 }
 
 int explore_enabled_moves(const struct explore_state *self, struct move out[MOVES_MAX]) {
-    const struct elect_config *config = &self->config->elect;
+    const struct cluster_config *config = &self->config->cluster;
     struct move_list moves = { .state = self, .out = out };
     bool late = false, due = false; /* due: an event must happen before time advances */
     for (uint8_t i = 0; i < self->inflight_count; i++) {
@@ -199,7 +199,7 @@ int explore_enabled_moves(const struct explore_state *self, struct move out[MOVE
             due = true;
     }
 
-    for (uint8_t i = 0; i < config->nodes; i++) {
+    for (uint8_t i = 0; i < config->node_count; i++) {
         if (self->node[i].status != EXPLORE_NODE_UP)
             continue;
         if (elect_deadline_us(&self->node[i].elect, config) > local_us(self, i))
@@ -309,7 +309,7 @@ static bool try_deliver_ack(const struct move_context *context,
         return false;
     log_deliver(context, ack);
     /* This only completes the pending hop.  Unlike a full step, it fires no timer. */
-    elect_handle_ack(&context->state->node[ack->to].elect, &context->state->config->elect.timers,
+    elect_handle_ack(&context->state->node[ack->to].elect, &context->state->config->cluster.timers,
                      &ack->message, local_us(context->state, ack->to));
     return true;
 }
@@ -355,7 +355,7 @@ static struct leader_write begin_leader_write(const struct move_context *context
     struct write_schedule write_schedule;
     struct leader_write write;
     leader_write_init(&write_schedule);
-    REQUIRE(leader_write_step(&write_schedule, &state->config->elect, &state->node[node].elect,
+    REQUIRE(leader_write_step(&write_schedule, &state->config->cluster, &state->node[node].elect,
                               local_us(state, node), &write));
     write.number = count;
     make_event_leader_write(append_event(context), state->now_us, &write);
@@ -410,7 +410,7 @@ static void step_node(const struct move_context *context, uint8_t node, enum inp
     if (message != NULL)
         input.message = *message;
 
-    elect_step(elect, &state->config->elect, &input, &effects);
+    elect_step(elect, &state->config->cluster, &input, &effects);
     context->log->has_forged_heartbeat |=
         explore_forges_heartbeat(&effects, node, message, pending, waiting);
 
@@ -432,7 +432,7 @@ static void step_node(const struct move_context *context, uint8_t node, enum inp
 
         /* The event carries the version of the active list and, for a drop, the message's id.  An
          * abandoned hop of the node itself gets id 0. */
-        const bool uses_active_list = state->config->elect.policy == QUORUM_ACTIVE;
+        const bool uses_active_list = state->config->cluster.policy == QUORUM_ACTIVE;
         const bool is_own_hop = effect->message.from == node; /* a replay recovers these ids */
         (void)make_event_effect(append_event(context), state->now_us, effect, node,
                                 &state->node[node].clock,
@@ -467,7 +467,7 @@ static void start_node(const struct move_context *context, uint8_t node, bool re
     struct effects effects;
     /* Hop numbers continue from the previous incarnation, so that old acknowledgements match
      * nothing.  The effects can be ignored: they only persist what self->elect already holds. */
-    elect_start(&self->elect, &context->state->config->elect, node,
+    elect_start(&self->elect, &context->state->config->cluster, node,
                 revived ? self->elect.hard_state : blank, self->elect.last_hop,
                 self->clock.local_us, &effects);
     self->status = EXPLORE_NODE_UP;
@@ -495,7 +495,7 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
     };
     struct explore_state *state = context->state;
     struct explore_node *node = &state->node[at];
-    const bool uses_active_list = state->config->elect.policy == QUORUM_ACTIVE;
+    const bool uses_active_list = state->config->cluster.policy == QUORUM_ACTIVE;
     /* Every fault here clears a pending write, except the pause that creates one. */
     const bool had_pending_write = node->has_pending_write;
     node->has_pending_write = context->kind == MOVE_PAUSE_BEFORE_WRITE;
@@ -549,7 +549,7 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
  * bit set move.operand from the rest.  Messages in flight on a cut link are lost. */
 static void apply_link_fault(const struct move_context *context, struct move move) {
     struct explore_state *state = context->state;
-    const uint8_t nodes = state->config->elect.nodes;
+    const uint8_t nodes = state->config->cluster.node_count;
     const struct node_set group = { move.operand };
     if (context->log->logs_all) {
         struct command command = command_for(COMMAND_HEAL, SET_EMPTY);
@@ -589,7 +589,7 @@ static void apply_link_fault(const struct move_context *context, struct move mov
 
 static void advance_time(struct explore_state *self, int ticks) {
     self->now_us += ticks * self->config->tick_us;
-    for (uint8_t i = 0; i < self->config->elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->config->cluster.node_count; i++) {
         struct node_clock *clock = &self->node[i].clock;
         clock->local_us = node_clock_to_local(clock, self->now_us);
         clock->cluster_us = self->now_us;
@@ -640,13 +640,13 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
         [MOVE_CUT] = 1 + BOUND_CUTS,
         [MOVE_RESIGN] = 1 + BOUND_RESIGNS,
     };
-    const struct elect_config *config = &self->config->elect;
+    const struct cluster_config *config = &self->config->cluster;
     struct move_context context = { .state = self, .log = log, .kind = (enum move_kind)move.kind };
     /* Under other policies the membership is always all nodes. */
     if (config->policy == QUORUM_ACTIVE)
         context.membership = membership_snapshot(&self->active_list);
     else
-        context.membership = (struct membership){ .members = set_all(config->nodes) };
+        context.membership = (struct membership){ .members = set_all(config->node_count) };
 
     log->count = 0;
     log->has_forged_heartbeat = false;
@@ -700,21 +700,22 @@ void explore_initial_state(struct explore_state *self, const struct explore_conf
                            uint64_t index, struct move_log *log) {
     /* With has_drift, the lowest bits of `index` choose fast or slow clocks.  With
      * has_arbitrary_start, the rest chooses the local states of the nodes. */
-    const struct elect_config *elect = &config->elect;
+    const struct cluster_config *cluster = &config->cluster;
     const struct move_context context = { .state = self, .log = log };
     memset(self, 0, sizeof *self);
     self->config = config;
     self->grants.highest_node = NODE_NONE;
     memcpy(self->faults_left, config->bound, sizeof self->faults_left);
-    membership_init(&self->active_list, elect->nodes, &elect->timers, elect->broken_rules);
+    membership_init(&self->active_list, cluster->node_count, &cluster->timers,
+                    cluster->broken_rules);
     log->count = 0;
     log->has_forged_heartbeat = false;
-    if (log->logs_all && elect->policy == QUORUM_ACTIVE)
+    if (log->logs_all && cluster->policy == QUORUM_ACTIVE)
         update_active_list(&context);
 
-    for (uint8_t i = 0; config->has_drift && i < elect->nodes; i++, index /= 2)
+    for (uint8_t i = 0; config->has_drift && i < cluster->node_count; i++, index /= 2)
         self->node[i].clock.drift_ppm = index % 2 != 0 ? DRIFT_PPM : -DRIFT_PPM;
-    for (uint8_t i = 0; i < elect->nodes; i++) {
+    for (uint8_t i = 0; i < cluster->node_count; i++) {
         struct explore_node *node = &self->node[i];
         start_node(&context, i, false);
 
@@ -734,7 +735,7 @@ void explore_copy(struct explore_state *to, const struct explore_state *from) {
     memcpy(to, from,
            offsetof(struct explore_state, inflight) +
                from->inflight_count * sizeof from->inflight[0]);
-    for (int i = 0; i < from->config->elect.nodes; i++) {
+    for (int i = 0; i < from->config->cluster.node_count; i++) {
         const struct explore_node *node = &from->node[i];
         memcpy(&to->node[i], node,
                offsetof(struct explore_node, elect.pending_hops) +

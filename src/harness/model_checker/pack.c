@@ -24,7 +24,7 @@
 #include "core/base/require.h"
 #include "core/base/time.h"
 #include "core/election/membership.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/elect.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"
@@ -50,7 +50,7 @@ static bool has_message_delay(const struct explore_config *config) {
 /* Returns how long an overdue heartbeat time stays relevant.  Rule 4 (a heartbeat returns)
  * identifies the last heartbeat by when the next was due, so that time matters while the last can
  * still grant a lease. */
-static int64_t heartbeat_horizon_us(const struct elect_config *config) {
+static int64_t heartbeat_horizon_us(const struct cluster_config *config) {
     return time_max(0, config->timers.lease_us - config->timers.heartbeat_us);
 }
 
@@ -85,7 +85,7 @@ static void include_message_terms(struct packer *packer, const struct message *m
  * The fence counts only while a write below it is still possible. */
 static void find_term_range(struct packer *packer) {
     const struct explore_state *state = packer->state;
-    const int nodes = packer->config->elect.nodes;
+    const int nodes = packer->config->cluster.node_count;
     packer->lowest = UINT32_MAX;
 
     for (const struct explore_node *node = state->node; node < state->node + nodes; node++) {
@@ -158,7 +158,7 @@ static uint8_t *put_content(const struct packer *packer, uint8_t *at, const stru
  * and its pending hops follow. */
 static uint8_t *put_node(const struct packer *packer, uint8_t *at,
                          const struct explore_node *node) {
-    const struct elect_config *config = &packer->config->elect;
+    const struct cluster_config *config = &packer->config->cluster;
     const struct elect *elect = &node->elect;
     /* A node's deadlines are on its own clock.  `up` includes a paused node, which keeps its
      * timers.  `follows` has no effect once the vote has expired.  With drift a clock is either
@@ -259,10 +259,10 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
             at = put(at, state->faults_left[i]);
     }
 
-    for (int i = 0; has_cuts(config) && i < config->elect.nodes; i++)
+    for (int i = 0; has_cuts(config) && i < config->cluster.node_count; i++)
         at = put(at, state->blocked[i].bits);
 
-    if (config->elect.policy == QUORUM_ACTIVE) {
+    if (config->cluster.policy == QUORUM_ACTIVE) {
         const struct membership_manager *active = &state->active_list;
         const bool changed = active->changed_us != TIME_DISTANT_PAST;
         at = put(at, active->members.bits);
@@ -294,7 +294,7 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
                      (grants->highest_node & NIBBLE_NONE));
     at = put(at, packer.is_fence_relevant ? packed_term(&packer, state->fence.highest_token) : 0);
 
-    for (int i = 0; i < config->elect.nodes; i++)
+    for (int i = 0; i < config->cluster.node_count; i++)
         at = put_node(&packer, at, &state->node[i]);
     for (int i = 0; i < state->inflight_count; i++)
         at = put_inflight(&packer, at, &state->inflight[i]);
@@ -337,12 +337,12 @@ static void get_content(struct unpacker *unpacker, struct message *message) {
     message->term = terms >> 4;
     message->needed_term = terms & 15;
     /* The packed value is the time remaining of a lease that starts when the heartbeat was sent. */
-    message->sent_us = get_deadline(unpacker) - unpacker->config->elect.timers.lease_us;
+    message->sent_us = get_deadline(unpacker) - unpacker->config->cluster.timers.lease_us;
 }
 
 /* Reads a node.  Remaining times become deadlines, and its pending hops are numbered from 1. */
 static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8_t node_id) {
-    const struct elect_config *config = &unpacker->config->elect;
+    const struct cluster_config *config = &unpacker->config->cluster;
     struct elect *elect = &node->elect;
     const unsigned flags = get(unpacker), vote = get(unpacker);
     const int64_t vote_until_us = get_deadline(unpacker);
@@ -450,12 +450,13 @@ void unpack_state(const uint8_t *data, size_t bytes, const struct explore_config
             out->faults_left[i] = (uint8_t)get(&unpacker);
     }
 
-    for (int i = 0; has_cuts(config) && i < config->elect.nodes; i++)
+    for (int i = 0; has_cuts(config) && i < config->cluster.node_count; i++)
         out->blocked[i].bits = (uint16_t)get(&unpacker);
 
     struct membership_manager *active = &out->active_list;
-    membership_init(active, config->elect.nodes, &config->elect.timers, config->elect.broken_rules);
-    if (config->elect.policy == QUORUM_ACTIVE) {
+    membership_init(active, config->cluster.node_count, &config->cluster.timers,
+                    config->cluster.broken_rules);
+    if (config->cluster.policy == QUORUM_ACTIVE) {
         active->members.bits = (uint16_t)get(&unpacker);
         const int64_t held_us = get_deadline(&unpacker);
         active->changed_us =
@@ -485,7 +486,7 @@ void unpack_state(const uint8_t *data, size_t bytes, const struct explore_config
     membership_record_grant(active, grants->highest_term);
     out->fence.highest_token = get(&unpacker);
 
-    for (uint8_t i = 0; i < config->elect.nodes; i++)
+    for (uint8_t i = 0; i < config->cluster.node_count; i++)
         get_node(&unpacker, &out->node[i], i);
     for (int i = 0; i < out->inflight_count; i++)
         get_inflight(&unpacker, &out->inflight[i]);

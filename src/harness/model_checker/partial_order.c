@@ -37,7 +37,7 @@
 #include "core/base/node.h"
 #include "core/base/time.h"
 #include "core/election/membership.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/elect.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"
@@ -132,10 +132,10 @@ static void follow_originate(struct dependency_scan *self, struct message messag
     if (is_heartbeat && !config->is_safe_config)
         mark_visible(self, is_first);
     if (ring)
-        follow_send(self, message, at, config->elect.next[at], is_first);
+        follow_send(self, message, at, config->cluster.next[at], is_first);
 
     message.direct = true;
-    for (uint8_t to = is_heartbeat ? 0 : at; direct && to < config->elect.nodes; to++) {
+    for (uint8_t to = is_heartbeat ? 0 : at; direct && to < config->cluster.node_count; to++) {
         /* Skip a pre-vote to the sender itself only if its own reply cannot form a quorum. */
         if (to != at || is_heartbeat || !config->is_safe_config || !has_fixed_quorum(config))
             follow_send(self, message, at, to, is_first);
@@ -157,7 +157,7 @@ static bool may_raise_term(const struct dependency_scan *self, const struct mess
     /* In an unsafe config, be conservative. */
     if (message->needed_term > message->term || !state->config->is_safe_config)
         return true;
-    if (state->config->elect.policy != QUORUM_ACTIVE)
+    if (state->config->cluster.policy != QUORUM_ACTIVE)
         return false;
 
     return !set_is_empty(set_without(self->contenders, message->origin)) ||
@@ -184,12 +184,13 @@ static void follow_receive(struct dependency_scan *self, struct message message,
         if (is_heartbeat && rejects && !reduce_vote_outlasts_tick(self->state, at) &&
             message.needed_term <= hard_state.term)
             message.needed_term = hard_state.term + 1;
-        follow_send(self, message, at, message.direct ? message.origin : config->elect.next[at],
+        follow_send(self, message, at, message.direct ? message.origin : config->cluster.next[at],
                     is_first);
     } else if (!is_heartbeat) {
         /* The pre-vote has returned, so the node sends heartbeats (rule 5): directly after a direct
          * pre-vote, and round the ring otherwise or if all nodes may have replied. */
-        const bool ring = !message.direct || config->elect.nodes == 2 || !has_fixed_quorum(config);
+        const bool ring =
+            !message.direct || config->cluster.node_count == 2 || !has_fixed_quorum(config);
         follow_originate(self, make_heartbeat(at, hard_state.term + 1), ring, message.direct,
                          is_first);
     } else if (may_raise_term(self, &message)) {
@@ -231,10 +232,10 @@ static void follow_timers(struct dependency_scan *self) {
     for (const struct pending_hop *hop = elect->pending_hops;
          hop < elect->pending_hops + elect->pending_hop_count; hop++) {
         if (hop->deadline_us <= now_us && hop->to != hop->message.origin)
-            follow_send(self, hop->message, at, config->elect.next[hop->to], up);
+            follow_send(self, hop->message, at, config->cluster.next[hop->to], up);
     }
 
-    if (elect_role_deadline_us(elect, &config->elect) > now_us)
+    if (elect_role_deadline_us(elect, &config->cluster) > now_us)
         return;
 
     /* A candidate or leader sends a heartbeat round the ring, and also directly while it has direct
@@ -251,13 +252,13 @@ static void follow_timers(struct dependency_scan *self) {
 static void compute_dependencies(struct dependency_scan *self) {
     const struct explore_state *state = self->state;
     const struct inflight_message *begin = state->inflight, *end = begin + state->inflight_count;
-    const uint8_t nodes = state->config->elect.nodes;
+    const uint8_t nodes = state->config->cluster.node_count;
     for (const struct inflight_message *flight = begin; flight < end; flight++)
         self->in_flight_from[flight->to] =
             set_with(self->in_flight_from[flight->to], flight->message.from);
 
     /* A contender is a candidate or leader, or a follower whose pre-vote may still succeed. */
-    for (uint8_t i = 0; i < nodes && state->config->elect.policy == QUORUM_ACTIVE; i++) {
+    for (uint8_t i = 0; i < nodes && state->config->cluster.policy == QUORUM_ACTIVE; i++) {
         const struct message own_pre_vote = { .kind = MESSAGE_PRE_VOTE, .origin = i };
         if (state->node[i].elect.role != ROLE_FOLLOWER ||
             !reduce_message_is_ignored(state, &own_pre_vote, i))
@@ -309,7 +310,7 @@ static void compute_dependencies(struct dependency_scan *self) {
 /* Returns true if the scan's assumptions hold for the rest of this tick: hops take no time, and the
  * only remaining faults are losses, duplicates and one last cut. */
 static bool can_predict_tick(const struct explore_state *self) {
-    const struct elect_config *config = &self->config->elect;
+    const struct cluster_config *config = &self->config->cluster;
     unsigned unmodelled =
         possible_mid_tick_faults(self) & ~(1u << BOUND_LOSSES | 1u << BOUND_DUPLICATES);
     if (has_one_cut_left(self))
@@ -327,7 +328,7 @@ static bool can_predict_tick(const struct explore_state *self) {
 
     /* Every step reads the active list, so it must not change in this tick: no node is down and
      * could be revived, and no queued change is due. */
-    for (int i = 0; i < config->nodes; i++) {
+    for (int i = 0; i < config->node_count; i++) {
         if (self->node[i].status == EXPLORE_NODE_DOWN)
             return false;
     }

@@ -33,7 +33,7 @@
 #include "core/base/node.h"
 #include "core/base/require.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/elect.h"
 #include "core/election/message.h"
 #include "core/network/node_clock.h"
@@ -72,7 +72,7 @@ bool reduce_may_release_vote(const struct explore_state *self) {
             return true;
     }
 
-    for (int i = 0; i < self->config->elect.nodes; i++) {
+    for (int i = 0; i < self->config->cluster.node_count; i++) {
         const struct elect *elect = &self->node[i].elect;
         for (int k = 0; k < elect->pending_hop_count; k++) {
             if (elect->pending_hops[k].message.kind == MESSAGE_RESIGNATION)
@@ -87,7 +87,7 @@ bool reduce_may_release_vote(const struct explore_state *self) {
 
 /* Returns true if delivering an acknowledgement to the node now has no side effects. */
 static bool is_ready_for_ack(const struct explore_state *self, uint8_t node) {
-    const struct elect_config *config = &self->config->elect;
+    const struct cluster_config *config = &self->config->cluster;
     const struct elect *elect = &self->node[node].elect;
     const int64_t now_us = local_us(self, node);
     /* With a backoff, a timely acknowledgement would also reset that, which is a further effect. */
@@ -148,7 +148,7 @@ bool reduce_ack_is_immediate(const struct explore_state *self, uint8_t node,
         return true;
     /* It must be within the timeout, so that it cannot raise the node's backoff. */
     return has_reduction(self->config, REDUCE_UNUSED_ACKS) && !may_be_delayed(self) &&
-           local_us(self, node) - hop->hop_sent_us <= self->config->elect.timers.hop_timeout_us &&
+           local_us(self, node) - hop->hop_sent_us <= self->config->cluster.timers.hop_timeout_us &&
            find_pending_hop(self, node, hop->hop) < 0 && is_ready_for_ack(self, node);
 }
 
@@ -158,12 +158,12 @@ bool reduce_vote_outlasts_tick(const struct explore_state *self, uint8_t node) {
     if (self->node[node].status != EXPLORE_NODE_UP || elect_can_vote(elect, now_us))
         return false;
     return elect->role == ROLE_FOLLOWER ||
-           elect_role_deadline_us(elect, &self->config->elect) > now_us;
+           elect_role_deadline_us(elect, &self->config->cluster) > now_us;
 }
 
 bool reduce_message_is_ignored(const struct explore_state *self, const struct message *message,
                                uint8_t node) {
-    const struct elect_config *config = &self->config->elect;
+    const struct cluster_config *config = &self->config->cluster;
     const struct elect *elect = &self->node[node].elect;
     if (self->node[node].status != EXPLORE_NODE_UP || config->broken_rules.bits != 0)
         return false;
@@ -221,7 +221,7 @@ static bool is_reliable(const struct explore_state *self, uint8_t from, uint8_t 
 /* Returns true if all future hops of the node are reliable.  They go to its successor, or to the
  * successor of a node that it skips. */
 static bool has_safe_hops(const struct explore_state *self, uint8_t node) {
-    const uint8_t *next = self->config->elect.next;
+    const uint8_t *next = self->config->cluster.next;
     const struct elect *elect = &self->node[node].elect;
     bool safe = is_reliable(self, node, next[node]);
 
@@ -266,7 +266,7 @@ void reduce_safe_hops(struct explore_state *self) {
 
         /* The hop of a resignation stays pending, with the same deadline in all such states. */
         elect->pending_hops[at].deadline_us =
-            local_us(self, sender) + config->elect.timers.hop_timeout_us;
+            local_us(self, sender) + config->cluster.timers.hop_timeout_us;
         if (elect->pending_hops[at].message.kind == MESSAGE_RESIGNATION)
             continue;
 
@@ -281,7 +281,7 @@ void reduce_safe_hops(struct explore_state *self) {
     if (!has_slow_hops(config) || !is_fault_budget_exhausted(self))
         return;
 
-    for (uint8_t node = 0; node < config->elect.nodes; node++) {
+    for (uint8_t node = 0; node < config->cluster.node_count; node++) {
         uint8_t *backoff = &self->node[node].elect.backoff_exponent;
         if (*backoff > 0 && has_safe_hops(self, node))
             *backoff = 0;
@@ -316,7 +316,7 @@ struct message_digest reduce_message_digest(const struct explore_state *state,
 
     /* A lease counts from the sending of its heartbeat (sent_us), on the clock of its origin. */
     const int64_t left_us =
-        message->sent_us + config->elect.timers.lease_us - local_us(state, message->origin);
+        message->sent_us + config->cluster.timers.lease_us - local_us(state, message->origin);
     if (left_us <= 0)
         return digest;
 
@@ -346,7 +346,7 @@ struct message_digest reduce_inflight_digest(const struct explore_state *state,
     /* The backoff is capped at the heartbeat interval, so longer delays are equivalent. */
     const int64_t age_us = local_us(state, sender) - message->hop_sent_us;
     digest.age_units =
-        (uint8_t)(time_min(age_us, config->elect.timers.heartbeat_us) / config->unit_us);
+        (uint8_t)(time_min(age_us, config->cluster.timers.heartbeat_us) / config->unit_us);
     return digest;
 }
 
@@ -391,7 +391,7 @@ static bool vote_matters(const struct explore_state *self, const struct explore_
 
 void reduce_normalize(struct explore_state *self) {
     reduce_safe_hops(self);
-    for (int n = 0; n < self->config->elect.nodes; n++) {
+    for (int n = 0; n < self->config->cluster.node_count; n++) {
         struct explore_node *node = &self->node[n];
         struct pending_hop *list = node->elect.pending_hops;
         if (node->status == EXPLORE_NODE_DOWN && !vote_matters(self, node))

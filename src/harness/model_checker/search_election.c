@@ -103,7 +103,7 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
                 state_checker_restore(&restored, &state);
 
             has_checker = true;
-            memcpy(&checker, &restored, safety_checker_bytes(config->elect.nodes));
+            memcpy(&checker, &restored, safety_checker_bytes(config->cluster.node_count));
             if (state_checker_check_move(&checker, &after, &log, violation)) {
                 /* The violating move is counted, but leads to no state.  All violations have the
                  * same rank, 1. */
@@ -328,7 +328,7 @@ static void apply_and_describe_move(struct replay *self, struct move move, struc
         make_event_send(&event, state->now_us, &flight->message,
                         (struct envelope){ flight->id, flight->to },
                         &state->node[flight->message.origin].clock);
-        event_describe(&event, &state->config->elect, heading);
+        event_describe(&event, &state->config->cluster, heading);
         text_append(heading, outcomes[move.kind]);
     }
 
@@ -418,7 +418,7 @@ static void truncate_unbounded_terms(struct explore_path *path) {
         const bool fault = replay_step(&replay, i);
         uint32_t highest = 0;
 
-        for (uint8_t node = 0; node < path->config.elect.nodes; node++) {
+        for (uint8_t node = 0; node < path->config.cluster.node_count; node++) {
             const uint32_t term = replay.state.node[node].elect.hard_state.term;
             if (term > highest)
                 highest = term;
@@ -463,7 +463,7 @@ void explore_shrink(struct explore_result *result, const struct search_limits *l
          * kept. */
         const int bound = is_from_walk ? i - 1 : i;
         const bool nodes = bound < 0 || bound == BOUND_COUNT;
-        uint8_t *value = nodes ? &config.elect.nodes : &config.bound[bound];
+        uint8_t *value = nodes ? &config.cluster.node_count : &config.bound[bound];
         const int upper_bound = *value + (bound < 0); /* a walk also retries its own node count */
         for (*value = nodes ? NODES_MIN : 0; *value < upper_bound; ++*value) {
             struct explore_result attempt_result;

@@ -15,7 +15,7 @@
 #include "core/base/node.h"
 #include "core/base/time.h"
 #include "core/election/membership.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/elect.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"
@@ -45,15 +45,15 @@ static void restore_heartbeat(struct safety_checker *checker, const struct messa
 }
 
 void state_checker_restore(struct safety_checker *checker, const struct explore_state *state) {
-    const struct elect_config *config = &state->config->elect;
+    const struct cluster_config *config = &state->config->cluster;
     const struct grants *grants = &state->grants;
     const bool uses_active_list = config->policy == QUORUM_ACTIVE;
     /* Clear only the part of the checker that a ring of this size uses.  Without an active list,
      * all nodes are members and the membership stays at its first version. */
-    memset(checker, 0, safety_checker_bytes(config->nodes));
-    checker->node_count = config->nodes;
+    memset(checker, 0, safety_checker_bytes(config->node_count));
+    checker->node_count = config->node_count;
     checker->policy = config->policy;
-    checker->members = uses_active_list ? state->active_list.members : set_all(config->nodes);
+    checker->members = uses_active_list ? state->active_list.members : set_all(config->node_count);
     checker->membership_version = uses_active_list ? state->active_list.version : 1;
     checker->granted_term = grants->highest_term;
     checker->granted_node = grants->highest_node;
@@ -64,7 +64,7 @@ void state_checker_restore(struct safety_checker *checker, const struct explore_
                                ? state->fence.highest_token
                                : grants->highest_term;
 
-    for (uint8_t at = 0; at < config->nodes; at++) {
+    for (uint8_t at = 0; at < config->node_count; at++) {
         const struct explore_node *node = &state->node[at];
         const struct elect *elect = &node->elect;
         struct safety_checker_node *checked_node = &checker->node[at];
@@ -101,14 +101,14 @@ void state_checker_restore(struct safety_checker *checker, const struct explore_
 
 /* Returns true if a node other than `node` can still be granted this term or an older one. */
 static bool is_term_contestable(const struct explore_state *state, uint32_t term, uint8_t node) {
-    const struct elect_config *config = &state->config->elect;
+    const struct cluster_config *config = &state->config->cluster;
     /* With either of these rules broken, a node's term may decrease. */
     if (rule_is_broken(config->broken_rules, RULE_STABLE_STORAGE))
         return true;
     if (rule_is_broken(config->broken_rules, RULE_TERM_ORDER))
         return true;
 
-    for (uint8_t i = 0; i < config->nodes; i++) {
+    for (uint8_t i = 0; i < config->node_count; i++) {
         const struct elect *elect = &state->node[i].elect;
         /* A follower can only be elected in a later term than its own. */
         const uint32_t lowest = elect->hard_state.term + (elect->role == ROLE_FOLLOWER ? 1 : 0);
@@ -182,7 +182,7 @@ bool state_checker_check_move(struct safety_checker *checker, struct explore_sta
         if (!explore_checks_property(state->config, found.items[i].property))
             continue;
         if (!property_applies(found.items[i].property, &subject_builtin,
-                              state->config->elect.policy))
+                              state->config->cluster.policy))
             continue;
         *out = found.items[i];
         return true;
@@ -199,7 +199,7 @@ static struct node_set component_of(const struct explore_state *state, struct no
                                     uint8_t node) {
     const struct node_set component = set_minus(running, state->blocked[node]);
     /* Every node inside must reach exactly the component, and no node outside may reach into it. */
-    for (uint8_t i = 0; i < state->config->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->config->cluster.node_count; i++) {
         if (!set_has(running, i))
             continue;
 
@@ -216,7 +216,7 @@ static struct node_set component_of(const struct explore_state *state, struct no
 
 static bool is_leader_acknowledged(const struct explore_state *state, uint8_t leader,
                                    struct node_set among) {
-    for (uint8_t i = 0; i < state->config->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->config->cluster.node_count; i++) {
         if (!set_has(among, i))
             continue;
         if (!elect_accepts_leader(&state->node[i].elect, leader, local_us(state, i)))
@@ -227,8 +227,8 @@ static bool is_leader_acknowledged(const struct explore_state *state, uint8_t le
 }
 
 enum agreement state_checker_agreement(const struct explore_state *state) {
-    const enum quorum_policy policy = state->config->elect.policy;
-    const uint8_t nodes = state->config->elect.nodes;
+    const enum quorum_policy policy = state->config->cluster.policy;
+    const uint8_t nodes = state->config->cluster.node_count;
     struct node_set members = set_all(nodes), running = SET_EMPTY, leaders = SET_EMPTY;
     if (policy == QUORUM_ACTIVE) { /* the list as it will be after its pending changes */
         members = set_minus(state->active_list.members, membership_leaving(&state->active_list));
@@ -269,7 +269,7 @@ enum agreement state_checker_agreement(const struct explore_state *state) {
 /* Returns true if a leader that all nodes acknowledge has just resigned, and nothing else is
  * pending. */
 static bool is_handing_over(const struct explore_state *state) {
-    const struct elect_config *config = &state->config->elect;
+    const struct cluster_config *config = &state->config->cluster;
     const struct inflight_message *flight = &state->inflight[0];
     const struct message *release = &flight->message;
     if (state->inflight_count != 1 || flight->is_late)
@@ -279,7 +279,7 @@ static bool is_handing_over(const struct explore_state *state) {
         return false;
     if (flight->to != config->next[release->origin])
         return false; /* not the first attempt */
-    for (uint8_t i = 0; i < config->nodes; i++) {
+    for (uint8_t i = 0; i < config->node_count; i++) {
         const struct explore_node *node = &state->node[i];
         if (node->status != EXPLORE_NODE_UP || !set_is_empty(state->blocked[i]))
             return false;
@@ -288,21 +288,21 @@ static bool is_handing_over(const struct explore_state *state) {
             return false;
     }
 
-    return is_leader_acknowledged(state, release->origin, set_all(config->nodes));
+    return is_leader_acknowledged(state, release->origin, set_all(config->node_count));
 }
 
 int state_checker_recovery_ticks(const struct explore_state *state) {
-    const struct timers *timers = &state->config->elect.timers;
+    const struct timers *timers = &state->config->cluster.timers;
     const int64_t tick_us = state->config->tick_us, slow = PPM_PER_ONE - timers->drift_ppm;
     int64_t bound_us =
         is_handing_over(state) ? timers_handover_us(timers) : timers_recovery_us(timers);
 
-    const struct node_set all = set_all(state->config->elect.nodes);
+    const struct node_set all = set_all(state->config->cluster.node_count);
     /* As in a trace, cuts that do not partition the ring cleanly may split the vote once.  Only
      * cuts of single links (BOUND_CUTS) can do that. */
     if (state->config->bound[BOUND_CUTS] > 0 && set_is_empty(component_of(state, all, 0)))
         bound_us = timers_partial_partition_recovery_us(timers);
-    if (state->config->elect.policy == QUORUM_ACTIVE) { /* the list may still have to change */
+    if (state->config->cluster.policy == QUORUM_ACTIVE) { /* the list may still have to change */
         bound_us += state->active_list.pending_count * timers_membership_delay_us(timers);
         if (!set_is_empty(membership_joining(&state->active_list)))
             bound_us += timers_join_delay_us(timers);

@@ -65,9 +65,9 @@ struct recovery_deadline {
 
 /* Updates the recovery deadline after a move; a fault resets it.  Returns true, with the violation
  * in *out, if agreement is missing after the deadline. */
-static bool misses_recovery_deadline(struct recovery_deadline *self,
-                                     const struct explore_state *state, bool is_fault,
-                                     struct violation *out) {
+static bool check_recovery_deadline(struct recovery_deadline *self,
+                                    const struct explore_state *state, bool is_fault,
+                                    struct violation *out) {
     const int64_t now_us = state->now_us, tick_us = state->config->tick_us;
     const int64_t until_us = now_us + state_checker_recovery_ticks(state) * tick_us;
     if (is_fault || until_us < self->until_us)
@@ -111,7 +111,7 @@ static bool run_walk(struct rng *rng, struct explore_path *path, int steps_max) 
         /* A quiescent ring ends the walk if no more faults are enabled, or if the quiet period
          * ended without a fault being possible. */
         const bool is_quiescent =
-            state.now_us - recovery.last_disagreement_us > config->elect.timers.vote_timeout_us;
+            state.now_us - recovery.last_disagreement_us > config->cluster.timers.vote_timeout_us;
         if (is_quiescent && (quiet_steps < 0 || kinds == 0))
             break;
 
@@ -132,7 +132,7 @@ static bool run_walk(struct rng *rng, struct explore_path *path, int steps_max) 
             break; /* beyond the bounds */
         const bool is_fault = moves[at].kind >= MOVE_FIRST_FAULT;
         if (config->checks_liveness &&
-            misses_recovery_deadline(&recovery, &state, is_fault, &path->violation))
+            check_recovery_deadline(&recovery, &state, is_fault, &path->violation))
             return true;
         if (moves[at].kind <= MOVE_TICK_LATE)
             continue;

@@ -139,7 +139,8 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
 
     const bool string = type == JSON_STRING;
     /* Any string or key that equals a node's name is treated as a reference to that node. */
-    for (uint8_t node = 0; string && rename != NULL && node < self->header->elect.nodes; node++) {
+    for (uint8_t node = 0; string && rename != NULL && node < self->header->cluster.node_count;
+         node++) {
         if (json_string_equals(value, program_peer_name(self->header, node).data))
             text_appendf(out, "\"%s\"", program_peer_name(self->header, rename[node]).data);
     }
@@ -215,8 +216,8 @@ uint16_t cache_intern_local(struct cache *self, const struct local_state *local)
 
 /* Returns the local state of a crashed node: its stored value and the reported fields that survive
  * a crash. */
-static uint16_t crashed_local(struct cache *self, uint8_t node, struct reported_state reported,
-                              uint16_t stored) {
+static uint16_t intern_crashed_local(struct cache *self, uint8_t node,
+                                     struct reported_state reported, uint16_t stored) {
     struct local_state crashed;
     /* Local states are compared as bytes, so the padding must be zero, too. */
     memset(&crashed, 0, sizeof crashed);
@@ -229,7 +230,8 @@ static uint16_t crashed_local(struct cache *self, uint8_t node, struct reported_
 uint16_t cache_after_crash(struct cache *self, uint16_t number) {
     struct local_state *local = &self->local[number];
     if (local->after_crash == 0)
-        local->after_crash = crashed_local(self, local->node, local->reported, local->stored);
+        local->after_crash =
+            intern_crashed_local(self, local->node, local->reported, local->stored);
     return local->after_crash;
 }
 
@@ -280,7 +282,7 @@ static void list_outcomes(struct cache *self, struct cached_step *step,
 
             /* The node reports its state in the last line, so a crash leaves the reported state
              * unchanged. */
-            crash.local = crashed_local(self, before->node, before->reported, stored);
+            crash.local = intern_crashed_local(self, before->node, before->reported, stored);
             outcome[count++] = crash;
         }
 
@@ -366,7 +368,7 @@ static void parse_response(struct cache *self, struct cached_step *step) {
             after.stored = send.body;
     }
 
-    for (uint8_t to = 0; to < self->header->elect.nodes; to++) {
+    for (uint8_t to = 0; to < self->header->cluster.node_count; to++) {
         for (int i = 0; i < outputs; i++) {
             if (output[i].to == to)
                 step->send[step->send_count++] = output[i];
@@ -518,8 +520,8 @@ static void query_program(struct cache *self, struct cached_step *step, enum que
     parse_response(self, step);
 }
 
-bool cache_is_reproducible(struct cache *self, uint32_t number, bool with_memory,
-                           struct memory_gap *gap) {
+bool cache_repeat_step(struct cache *self, uint32_t number, bool with_memory,
+                       struct memory_gap *gap) {
     const struct cached_step *step = &self->step[number];
     struct cached_step repeated = { .local = step->local,
                                     .now_ms = step->now_ms,
@@ -574,8 +576,7 @@ static void query_init_in_used_process(struct cache *self, struct cached_step *s
     query_program(self, step, QUERY_REUSE_PROCESS);
     const bool is_sample =
         ++self->reused_init_count <= INIT_SAMPLES || self->reused_init_count % INIT_ONE_IN == 0;
-    if (!step->is_invalid &&
-        (!is_sample || cache_is_reproducible(self, self->step_count, true, NULL)))
+    if (!step->is_invalid && (!is_sample || cache_repeat_step(self, self->step_count, true, NULL)))
         return;
 
     self->required_method.needs_fresh_process = true;
@@ -586,9 +587,9 @@ static void query_init_in_used_process(struct cache *self, struct cached_step *s
  * its own time. */
 static bool depends_on_time(struct cache *self) {
     self->vary_flags = VARY_TIME;
-    const bool same = cache_is_reproducible(self, self->step_count, true, NULL);
+    const bool same = cache_repeat_step(self, self->step_count, true, NULL);
     self->vary_flags = 0;
-    return !same && cache_is_reproducible(self, self->step_count, true, NULL);
+    return !same && cache_repeat_step(self, self->step_count, true, NULL);
 }
 
 /* Restarts an untimed search in timed mode if the newest step reports a lease, or is a sample whose
@@ -685,7 +686,7 @@ uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind
 }
 
 uint32_t cache_first_step(struct cache *self, uint8_t node) {
-    const uint16_t initial = crashed_local(self, node, reported_state_initial(), 0);
+    const uint16_t initial = intern_crashed_local(self, node, reported_state_initial(), 0);
     return cache_step(self, (struct node_query){ initial, .input = INPUT_INIT + 1 },
                       QUERY_REACHABLE);
 }

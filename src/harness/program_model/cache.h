@@ -185,8 +185,8 @@ uint32_t cache_first_step(struct cache *self, uint8_t node);
 /* Repeats the query of step `number`, and passes the node its memory only if `with_memory` is set.
  * Returns true if the response has the same effect as before, or after an error.  Otherwise writes
  * the first difference to `gap`, which may be NULL. */
-bool cache_is_reproducible(struct cache *self, uint32_t number, bool with_memory,
-                           struct memory_gap *gap);
+bool cache_repeat_step(struct cache *self, uint32_t number, bool with_memory,
+                       struct memory_gap *gap);
 
 /* Returns the body of an input other than `init`, as JSON. */
 const char *cache_input_body(const struct cache *self, uint32_t input);

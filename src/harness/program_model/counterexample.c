@@ -14,7 +14,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/elect.h"
 #include "core/election/message.h"
 #include "core/election/reasons.h"
@@ -54,7 +54,7 @@ struct path_writer {
 
 /* Describes an event of the built-in election, or appends nothing if the event needs no line of its
  * own.  is_last marks the last event of a step. */
-static void describe_event(const struct event *event, const struct elect_config *elect,
+static void describe_event(const struct event *event, const struct cluster_config *cluster,
                            bool is_last, struct text *out) {
     const bool is_heartbeat = event->message == MESSAGE_HEARTBEAT;
     switch (event->kind) {
@@ -88,7 +88,7 @@ static void describe_event(const struct event *event, const struct elect_config 
         break;
     }
 
-    event_describe(event, elect, out);
+    event_describe(event, cluster, out);
 }
 
 /* Returns true if a "because ..." line is printed below an event.  Other events are
@@ -121,7 +121,7 @@ static void print_step(struct path_writer *self, const struct explore_step *step
     for (size_t i = first; i < history->count; i++) {
         struct event event;
         struct text line = text_local(LINE_BYTES), reason = text_local(LINE_BYTES);
-        describe_event(history_get(history, i, &event), &self->check->header.elect,
+        describe_event(history_get(history, i, &event), &self->check->header.cluster,
                        i + 1 == history->count, &line);
         if (line.length == 0)
             continue;
@@ -184,14 +184,14 @@ static enum err replay_election(struct path_writer *self, FILE *trace, struct er
 
     *header = (struct trace_header){ .subject = header->subject,
                                      .engine = ENGINE_CHECK,
-                                     .elect = path->config.elect };
+                                     .cluster = path->config.cluster };
     text_copy(header->tool_version, sizeof header->tool_version, program_version);
-    for (uint8_t i = 0; i < header->elect.nodes; i++)
+    for (uint8_t i = 0; i < header->cluster.node_count; i++)
         header->ring[i] = i;
 
     /* A hop within one tick takes zero time in the model, but not in a trace. */
-    if (header->elect.timers.hop_us == 0)
-        header->elect.timers.hop_us = 1;
+    if (header->cluster.timers.hop_us == 0)
+        header->cluster.timers.hop_us = 1;
     if (!history_open(&self->history, header))
         return err_describe(info, ERR_NO_MEMORY, "out of memory");
 
@@ -252,7 +252,7 @@ static void print_program_event(struct path_writer *self, const struct event *ev
     struct text line = text_local(LINE_BYTES);
     if (kind == EVENT_COMMAND)
         text_append(&line, "--- ");
-    event_describe(event, &self->monitor.header.elect, &line);
+    event_describe(event, &self->monitor.header.cluster, &line);
     if (kind == EVENT_SEND)
         event_append_body(event, &line);
     if (kind == EVENT_DROP && self->check->program.is_dropping_repeat)

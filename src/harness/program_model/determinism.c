@@ -40,7 +40,7 @@ bool determinism_depends_on_seed(struct cache *cache) {
             continue;
 
         cache->seed_override = 1 + rng_below(&rng, INT32_MAX);
-        same = cache_is_reproducible(cache, number, true, NULL);
+        same = cache_repeat_step(cache, number, true, NULL);
     }
 
     cache->seed_override = 0;
@@ -61,7 +61,7 @@ bool determinism_depends_on_real_time(struct cache *cache, struct memory_gap *ga
         if (!waited)
             (void)sys_poll(NULL, 0, NS_PER_S);
         waited = true;
-        if (!cache_is_reproducible(cache, i, true, gap))
+        if (!cache_repeat_step(cache, i, true, gap))
             return true;
     }
 
@@ -111,9 +111,9 @@ static bool depends_on_init(struct cache *cache, uint32_t number) {
             continue;
 
         /* Query twice to rule out a nondeterministic response. */
-        (void)cache_is_reproducible(cache, i, true, NULL);
-        const bool is_same = cache_is_reproducible(cache, number, true, NULL);
-        if (is_same != cache_is_reproducible(cache, number, true, NULL))
+        (void)cache_repeat_step(cache, i, true, NULL);
+        const bool is_same = cache_repeat_step(cache, number, true, NULL);
+        if (is_same != cache_repeat_step(cache, number, true, NULL))
             return false;
 
         tried++;
@@ -136,7 +136,7 @@ static bool verify_steps(struct cache *cache, const uint32_t *steps, size_t coun
         const uint16_t local = cache->step[steps[last]].local;
         if (last > 0 && local_after(cache, steps[last - 1]) != local)
             last_with_memory = last;
-        if (!cache_is_reproducible(cache, steps[last], last_with_memory == last, gap))
+        if (!cache_repeat_step(cache, steps[last], last_with_memory == last, gap))
             break;
     }
 
@@ -163,7 +163,7 @@ static bool verify_steps(struct cache *cache, const uint32_t *steps, size_t coun
          first-- > last_with_memory && cache->step[steps[first]].input < INPUT_INIT;) {
         bool same = true;
         for (size_t i = first; i <= last; i++)
-            same = cache_is_reproducible(cache, steps[i], i == first, NULL);
+            same = cache_repeat_step(cache, steps[i], i == first, NULL);
         if (same)
             continue;
 
@@ -251,7 +251,7 @@ static bool reproduces_invalid_response(struct cache *cache, const uint32_t *pat
     if (last == 0 || !cache->step[last].is_invalid ||
         cache->step[last].response_status == RESPONSE_TIMED_OUT)
         return true;
-    return cache_is_reproducible(cache, last, true, NULL);
+    return cache_repeat_step(cache, last, true, NULL);
 }
 
 bool determinism_verify_memory(struct cache *cache, const uint32_t *path, size_t length,
@@ -270,7 +270,7 @@ bool determinism_verify_memory(struct cache *cache, const uint32_t *path, size_t
     memset(gap, 0, sizeof *gap);
     cache->vary_flags = vary_flags;
     bool same = vary_flags == 0 || reproduces_invalid_response(cache, path, length);
-    for (uint8_t node = 0; node < cache->header->elect.nodes && same; node++) {
+    for (uint8_t node = 0; node < cache->header->cluster.node_count && same; node++) {
         tour.count = 0;
         tour.step[tour.count++] = cache_first_step(cache, node);
 

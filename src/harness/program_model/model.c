@@ -207,7 +207,7 @@ static bool record_leader(struct explorer *self, uint16_t *state, const struct a
             return true;
     }
 
-    /* Mark a followed node that has not led yet, for violates_known_leader(). */
+    /* Mark a followed node that has not led yet, for settle_known_leader(). */
     if (is_complete && step->followed_leader != NODE_NONE &&
         is_checked(self, PROPERTY_KNOWN_LEADER) &&
         !has_led(self, state, step->followed_leader, at)) {
@@ -240,8 +240,8 @@ static bool cannot_be_elected(const struct explorer *self, const uint16_t *state
 /* Returns true if the known-leader property is violated: a node is followed in a term in which it
  * has not led and never can.  Once that node moves to a later term, its mark is cleared in `state`.
  * `action` led from `before` to `state`, and left its node in `term`. */
-static bool violates_known_leader(const struct explorer *self, const uint16_t *before,
-                                  uint16_t *state, const struct action *action, uint32_t term) {
+static bool settle_known_leader(const struct explorer *self, const uint16_t *before,
+                                uint16_t *state, const struct action *action, uint32_t term) {
     for (int at = self->terms_offset; at < self->links_offset; at++) {
         const unsigned followed = state[at] >> FOLLOWED_SHIFT;
         for (uint8_t leader = 0; followed >> leader != 0; leader++) {
@@ -290,10 +290,11 @@ static inline uint16_t *begin_move(const struct expander *self) {
                   (size_t)self->scope.explorer->state_length * sizeof *self->next);
 }
 
-/* Returns true if this move replaces the random walk's current pick.  Priority, from highest: a
+/* Draws a rank for this move.  Returns true if it is the highest so far, which makes the move the
+ * random walk's pick.  Priority, from highest: a
  * violation, the preferred class, a message, a wake or restart, a fault.  Ties are broken
  * randomly. */
-static bool wins_random_choice(struct expander *self, const struct action *action) {
+static bool draw_move_rank(struct expander *self, const struct action *action) {
     enum { FAULT, NODE_MOVE, LINK_MOVE, PREFERRED, VIOLATION };
     const int budget = self->scope.explorer->budget_offset;
     uint32_t move_class = action->from == NODE_NONE ? NODE_MOVE : LINK_MOVE;
@@ -363,7 +364,7 @@ static void end_move(struct expander *self, const struct action *action) {
         matches &= self->filter->kind == action->kind && self->filter->outcome == action->outcome;
     if (self->fingerprint != 0)
         matches &= self->fingerprint == search_fingerprint(chosen, bytes);
-    if (self->scope.rng != NULL ? !wins_random_choice(self, action) : !matches)
+    if (self->scope.rng != NULL ? !draw_move_rank(self, action) : !matches)
         return;
 
     self->found->action = *action;
@@ -465,7 +466,7 @@ static void apply_input(struct expander *self, struct action action, uint32_t in
             return;
 
         action.violated_property = PROPERTY_KNOWN_LEADER;
-        if (violates_known_leader(explorer, self->state, begin_move(self), &action, step->term))
+        if (settle_known_leader(explorer, self->state, begin_move(self), &action, step->term))
             end_move(self, &action);
         return;
     }
@@ -515,7 +516,7 @@ static void apply_input(struct expander *self, struct action action, uint32_t in
             action.violated_property = PROPERTY_ELECTION_SAFETY;
         else if (overlaps && is_checked(explorer, PROPERTY_SINGLE_LEADER))
             action.violated_property = PROPERTY_SINGLE_LEADER;
-        else if (violates_known_leader(explorer, self->state, next, &action, term))
+        else if (settle_known_leader(explorer, self->state, next, &action, term))
             action.violated_property = PROPERTY_KNOWN_LEADER;
         else
             action.violated_property = PROPERTY_COUNT;
@@ -816,7 +817,7 @@ static int add_layout_part(struct explorer *self, bool needed, int count) {
 static void compute_layout(struct explorer *self) {
     const struct explore_config *config = &self->check->config;
     const bool timed = self->check->method.is_timed;
-    self->nodes = config->elect.nodes;
+    self->nodes = config->cluster.node_count;
     self->link_capacity = config->queue_capacity;
     self->entries_per_term = self->cache.has_named_terms ? self->nodes + 1 : 1;
 
@@ -881,7 +882,7 @@ bool model_init(struct explorer *self, struct transition *out) {
             return false;
     }
 
-    if (violates_known_leader(self, NULL, out->state, action, TERM_NONE))
+    if (settle_known_leader(self, NULL, out->state, action, TERM_NONE))
         action->violated_property = PROPERTY_KNOWN_LEADER;
     return action->violated_property == PROPERTY_COUNT;
 }

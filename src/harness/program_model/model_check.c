@@ -37,7 +37,7 @@ static enum err search_election(struct model_check *self, struct err_info *info)
     self->stats = self->election.stats;
     self->steps_before_shrinking = self->election.path.length;
     self->outcome = outcome_of_election(self);
-    if (config->elect.policy == QUORUM_NONE)
+    if (config->cluster.policy == QUORUM_NONE)
         self->unchecked.reason[PROPERTY_RECOVERY] = UNCHECKED_NO_QUORUM;
     else if (!self->election.liveness.is_checked)
         self->unchecked.reason[PROPERTY_RECOVERY] =

@@ -42,7 +42,8 @@ static int count_steps(const struct model_check *self) {
 /* ---- coverage ---- */
 
 static void append_faults(const struct explore_config *config, struct text *out) {
-    text_appendf(out, "%d nodes with kills=%d", config->elect.nodes, config->bound[BOUND_KILLS]);
+    text_appendf(out, "%d nodes with kills=%d", config->cluster.node_count,
+                 config->bound[BOUND_KILLS]);
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (i != BOUND_KILLS && config->bound[i] > 0)
             text_appendf(out, ",%s=%d", bound_names[i], config->bound[i]);
@@ -194,7 +195,7 @@ static void write_election_json(const struct model_check *self, struct writer *o
 
     writer_begin(out, "ticks", '{');
 #define X(symbol, field, name, help)                                                               \
-    writer_put(out, name, (double)config->elect.timers.field / (double)config->tick_us);
+    writer_put(out, name, (double)config->cluster.timers.field / (double)config->tick_us);
     TIMERS(X)
 #undef X
     writer_end(out);
@@ -202,7 +203,7 @@ static void write_election_json(const struct model_check *self, struct writer *o
 
 static void write_json_members(const void *context, struct writer *out) {
     const struct model_check *self = context;
-    writer_put(out, "nodes", self->request.config.elect.nodes);
+    writer_put(out, "nodes", self->request.config.cluster.node_count);
     writer_put(out, "states", self->stats.states);
     writer_put(out, "transitions", self->stats.transitions);
     writer_put(out, "depth", self->stats.depth);

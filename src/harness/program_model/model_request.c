@@ -11,10 +11,10 @@ enum err model_request_configure(struct model_request *self, struct err_info *in
     if (!explore_configure(config, EXPLORE_UNIT_US))
         return err_describe(info, ERR_USAGE, "these timers are too long for the model checker");
 
-    const enum timer_inequality broken = timers_first_violation(&config->elect.timers);
+    const enum timer_inequality broken = timers_first_violation(&config->cluster.timers);
     if (broken != INEQUALITY_COUNT && !self->allows_unsafe_timers) {
         struct text text = text_local(300);
-        timers_describe_inequality(&config->elect.timers, broken, config->tick_us, &text);
+        timers_describe_inequality(&config->cluster.timers, broken, config->tick_us, &text);
         return err_describe(info, ERR_USAGE, "%s (--set unsafe allows it)", text.data);
     }
 

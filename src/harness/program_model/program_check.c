@@ -47,8 +47,8 @@ enum {
 
 /* Reconstructs self->path to state number `state` from the fingerprints that the search stored.
  * Unless `violated` is PROPERTY_COUNT, appends the move that violates it. */
-static void find_path(struct move_scope scope, const struct search *search, uint32_t state,
-                      uint8_t violated) {
+static void reconstruct_path(struct move_scope scope, const struct search *search, uint32_t state,
+                             uint8_t violated) {
     struct explorer *self = scope.explorer;
     struct search_path states;
     if (!search_build_path(search, state, &states))
@@ -132,7 +132,8 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
         explore_checks_property(&check->config, PROPERTY_RECOVERY) && !is_truncated;
     if (valid && check->stats.violation_rank != 0) {
         check->violated_property = (enum property)((check->stats.violation_rank >> 8) - 1);
-        find_path(scope, search, check->stats.violating_state, (uint8_t)check->violated_property);
+        reconstruct_path(scope, search, check->stats.violating_state,
+                         (uint8_t)check->violated_property);
     } else if (valid && checks_recovery && check->has_seen_leader) {
         const uint32_t stuck = recovery_check_find_stuck_state(self, &limits);
 
@@ -141,7 +142,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
             check->unchecked.reason[PROPERTY_RECOVERY] = UNCHECKED_DEPENDS_ON_SEED;
         } else if (stuck != STATE_NONE) {
             check->violated_property = PROPERTY_RECOVERY;
-            find_path(scope, search, stuck, PROPERTY_COUNT);
+            reconstruct_path(scope, search, stuck, PROPERTY_COUNT);
             if (!check->uses_sets)
                 recovery_check_extend_path(self);
         }
@@ -516,7 +517,7 @@ static void verify_memory(struct explorer *self, const struct search_limits *lim
 
 /* Returns why a complete search without any leader is inconclusive, or UNCHECKED_NONE if the
  * programs are at fault. */
-static enum unchecked_reason no_leader_inconclusive_reason(struct explorer *self) {
+static enum unchecked_reason diagnose_no_leader(struct explorer *self) {
     if (self->check->method.is_timed || recovery_check_elects_eventually(self, self->path->state))
         return UNCHECKED_BOUNDS;
     if (determinism_depends_on_real_time(&self->cache, &self->check->gap))
@@ -574,7 +575,7 @@ static void summarize(struct explorer *self) {
         cache_set_error(cache, ERR_USAGE,
                         "its counterexample may need a fault that the program waives");
 
-    for (int node = 0; node < check->config.elect.nodes; node++)
+    for (int node = 0; node < check->config.cluster.node_count; node++)
         cache->wrote_files |= process_has_files(&cache->process[node]);
     if (cache->wrote_files &&
         (check->violated_property != PROPERTY_COUNT || check->has_memory_gap ||
@@ -625,7 +626,7 @@ static enum err run_with_method(struct program_check *check, const char *command
     bool (*const is_cancelled)(void) = launcher->is_cancelled;
     launcher->is_cancelled = limits->is_interrupted;
     check->config.highest_term =
-        derive_term_bound(cache, check->config.elect.nodes, check->config.highest_term);
+        derive_term_bound(cache, check->config.cluster.node_count, check->config.highest_term);
     launcher->is_cancelled = is_cancelled;
     check->waived_faults = cache->waived_faults;
     remove_waived_faults(&check->config, check->waived_faults);
@@ -657,7 +658,7 @@ static enum err run_with_method(struct program_check *check, const char *command
         check->has_seen_leader = false;
     if (should_continue && is_complete && !check->has_seen_leader && !check->has_memory_gap &&
         check->inconclusive_reason == UNCHECKED_NONE)
-        check->inconclusive_reason = no_leader_inconclusive_reason(self);
+        check->inconclusive_reason = diagnose_no_leader(self);
     if (should_continue && cache->err == ERR_NONE)
         summarize(self);
     *info = cache->info;

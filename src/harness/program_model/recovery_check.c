@@ -146,8 +146,8 @@ bool recovery_check_elects_eventually(struct explorer *self, const uint16_t *sta
 
 /* Returns true if no leader is reachable from `state` without faults and within SUSPECT_EXTRA_TERMS
  * more terms.  If the search hits a limit, marks recovery as unchecked and returns false. */
-static bool is_leader_unreachable(struct explorer *self, const uint16_t *state,
-                                  struct search_limits limits) {
+static bool prove_leader_unreachable(struct explorer *self, const uint16_t *state,
+                                     struct search_limits limits) {
     struct move_scope fault_free = { .explorer = self,
                                      .initial_state = state,
                                      .is_fault_free = true,
@@ -208,7 +208,7 @@ uint32_t recovery_check_find_stuck_state(struct explorer *self,
             break;
         }
 
-        if (is_leader_unreachable(self, state, *limits) &&
+        if (prove_leader_unreachable(self, state, *limits) &&
             !recovery_check_elects_eventually(self, state))
             stuck = quiescent->number;
     }

@@ -217,7 +217,7 @@ enum disruption {
     DISRUPTION_COUNT
 };
 
-static bool one_in(struct timed_run *self, uint32_t bound) {
+static bool draw_one_in(struct timed_run *self, uint32_t bound) {
     return rng_below(self->rng, bound) == 0;
 }
 
@@ -227,7 +227,7 @@ static uint8_t draw_node(struct timed_run *self) {
 
 static uint8_t draw_target(struct timed_run *self) {
     const uint8_t leader = find_leader(self);
-    return leader != NODE_NONE && one_in(self, 2) ? leader : draw_node(self);
+    return leader != NODE_NONE && draw_one_in(self, 2) ? leader : draw_node(self);
 }
 
 /* Draws a kind of disruption that the bounds allow.  At least half are link changes. */
@@ -243,7 +243,7 @@ static enum disruption draw_disruption(struct timed_run *self) {
         [DISRUPTION_INJECT] = config->message_count > 0,
     };
     enum disruption kind = DISRUPTION_LINKS;
-    if (one_in(self, 2))
+    if (draw_one_in(self, 2))
         return kind;
 
     do
@@ -256,8 +256,8 @@ static enum disruption draw_disruption(struct timed_run *self) {
 static void change_links(struct timed_run *self) {
     const uint8_t node = draw_target(self), other = draw_node(self);
     const uint32_t ways = rng_below(self->rng, 4);
-    const bool from = ways != 0, to = ways != 1, is_blocked = !one_in(self, 3);
-    if (other == node || one_in(self, 3)) {
+    const bool from = ways != 0, to = ways != 1, is_blocked = !draw_one_in(self, 3);
+    if (other == node || draw_one_in(self, 3)) {
         set_links_blocked(self, node, from, to, is_blocked);
         return;
     }
@@ -281,9 +281,9 @@ static void crash_node(struct timed_run *self) {
     enum { OUTCOMES_TRIED = 4 };
     struct action midway = choose_move(self);
     midway.outcome = 1 + rng_below(self->rng, OUTCOMES_TRIED);
-    if (!one_in(self, 3) || !try_move(self, midway))
+    if (!draw_one_in(self, 3) || !try_move(self, midway))
         (void)try_move(self, (struct action){ ACTION_KILL, draw_node(self), .from = NODE_NONE });
-    if (!one_in(self, 3))
+    if (!draw_one_in(self, 3))
         revive_all(self);
 }
 
@@ -332,8 +332,8 @@ static void simulate_randomly(struct timed_run *self, uint32_t disruptions, uint
 
 /* Replays `found` in *self, skipping `count` moves from `first` and any that are then disabled.
  * Returns true if the same property is violated. */
-static bool violates_without(struct timed_run *self, const struct timed_run *found, uint32_t first,
-                             uint32_t count) {
+static bool replay_without(struct timed_run *self, const struct timed_run *found, uint32_t first,
+                           uint32_t count) {
     timed_run_begin(self, found->scope.explorer, NULL);
     for (uint32_t i = 0; i < found->move_count; i++) {
         if (i < first || i >= first + count)
@@ -354,7 +354,7 @@ static void shrink(struct timed_run *self, struct timed_run *trial,
             for (uint32_t first = 0; first < self->move_count;) {
                 if (search_is_interrupted(limits) || cache->step_count > 2 * RESPONSES_MAX)
                     return;
-                if (violates_without(trial, self, first, count))
+                if (replay_without(trial, self, first, count))
                     *self = *trial;
                 else
                     first += 1 + count / 4;

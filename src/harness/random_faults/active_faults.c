@@ -32,7 +32,7 @@ static void command_batch_add_statements(struct command_batch *self, const char 
         size_t length;
         const char *line = text_next_line(&at, end, &length);
 
-        if (!statement_parse(line, length, context->elect->nodes, &statement, &error))
+        if (!statement_parse(line, length, context->cluster->node_count, &statement, &error))
             continue;
 
         const int count = statement_resolve_commands(&statement, context, commands);
@@ -71,7 +71,7 @@ struct active_fault *active_faults_add(struct active_faults *self,
     REQUIRE(self->count < SCHEDULE_CAPACITY);
     struct active_fault *added = &self->faults[self->count++];
     *added = (struct active_fault){ .fault = *fault, .end_us = TIME_NEVER };
-    cuts_init(&added->cuts, context->elect->nodes);
+    cuts_init(&added->cuts, context->cluster->node_count);
     for (int i = first; i < out->count && i < (int)COUNT_OF(out->commands); i++)
         record_command(self, added, &out->commands[i]);
 

@@ -12,7 +12,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/quorum.h"
 #include "core/election/rules.h"
 #include "core/election/timers.h"
@@ -41,7 +41,7 @@ static void add_final_repair(struct fault_plan *self, enum command_kind kind) {
     self->commands[self->command_count++] = (struct planned_command){
         .at_us = self->faults_end_us,
         .is_final_repair = true,
-        .command = command_for(kind, set_all(self->config.nodes)),
+        .command = command_for(kind, set_all(self->config.node_count)),
     };
 }
 
@@ -166,7 +166,7 @@ int64_t plan_recovery_us(const struct fault_plan *self) {
     if (self->config.policy != QUORUM_ACTIVE)
         return bound_us;
     /* Changes of the list lie a membership delay apart, and a revived node waits to join. */
-    return bound_us + self->config.nodes * timers_membership_delay_us(timers) +
+    return bound_us + self->config.node_count * timers_membership_delay_us(timers) +
            timers_join_delay_us(timers);
 }
 
@@ -204,16 +204,16 @@ static bool remove_node_from_command(struct command *command, uint8_t removed) {
 bool plan_remove_node(struct fault_plan *self, uint8_t removed) {
     const uint16_t count = self->command_count;
     uint8_t nodes = 0;
-    REQUIRE(removed < self->config.nodes);
+    REQUIRE(removed < self->config.node_count);
 
-    if (self->config.nodes == NODES_MIN || self->config.nodes <= self->nodes_min)
+    if (self->config.node_count == NODES_MIN || self->config.node_count <= self->nodes_min)
         return false;
     /* The setting `voters` names nodes, so none of them may be removed or renumbered. */
     if (self->programs != NULL &&
         !set_is_empty(set_minus(self->programs->voters, set_all(removed))))
         return false;
 
-    for (uint8_t i = 0; i < self->config.nodes; i++) {
+    for (uint8_t i = 0; i < self->config.node_count; i++) {
         const uint8_t node = self->ring_order[i];
         if (node != removed)
             self->ring_order[nodes++] = node > removed ? (uint8_t)(node - 1) : node;
@@ -245,13 +245,13 @@ struct trace_header plan_trace_header(const struct fault_plan *self, const char 
     header.subject = &subject_builtin;
     header.engine = ENGINE_SIM;
     header.seed = self->seed;
-    header.elect = self->config;
+    header.cluster = self->config;
     header.programs.recover_us = self->options->recover_us;
 
     if (self->programs != NULL) {
         /* The policy and the broken rules belong to the built-in election. */
-        header.elect.policy = QUORUM_NONE;
-        header.elect.broken_rules = (struct rule_set){};
+        header.cluster.policy = QUORUM_NONE;
+        header.cluster.broken_rules = (struct rule_set){};
         header.subject = &subject_program;
         header.programs = *self->programs;
     }

@@ -11,7 +11,7 @@
 #include "harness/random_faults/schedule_generator.h"
 #include "harness/random_faults/shrinker.h"
 #include "core/base/node.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/quorum.h"
 #include "core/election/rules.h"
 #include "core/election/timers.h"
@@ -37,7 +37,7 @@ struct schedule_subset {
 
 struct fault_plan {
     uint64_t seed;
-    struct elect_config config;
+    struct cluster_config config;
     uint8_t ring_order[NODES_MAX];
     uint8_t nodes_min; /* lower limit for shrinking */
     bool is_recorded;  /* commands[] is complete, and the nemesis is not used */

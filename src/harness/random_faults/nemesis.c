@@ -36,7 +36,7 @@ enum {
 };
 
 static int64_t failover_tenths_us(const struct nemesis *self, int tenths) {
-    return self->elect.timers.vote_timeout_us * tenths / TENTHS_PER_FAILOVER;
+    return self->cluster.timers.vote_timeout_us * tenths / TENTHS_PER_FAILOVER;
 }
 
 static int64_t draw_below_us(struct nemesis *self, int64_t bound_us) {
@@ -58,7 +58,7 @@ static int64_t draw_end_us(struct nemesis *self, const struct scheduled_fault *f
     int64_t length_us = failover_tenths_us(self, fault->duration_tenths);
     if (length_us > 0)
         length_us -= draw_below_us(self, failover_tenths_us(self, 1));
-    return now_us + length_us + fault->duration_hops * self->elect.timers.hop_us;
+    return now_us + length_us + fault->duration_hops * self->cluster.timers.hop_us;
 }
 
 /* ---- waiting for a stage ---- */
@@ -140,7 +140,7 @@ static void poll_trigger(struct nemesis *self, int64_t now_us) {
     const enum fault_trigger trigger =
         fault->trigger == TRIGGER_TAKEOVER ? TRIGGER_ELECTION : fault->trigger;
     const struct node_set renewers =
-        triggers_matching_nodes(&self->triggers, self->state, TRIGGER_RENEWAL);
+        triggers_end_steps(&self->triggers, self->state, TRIGGER_RENEWAL);
     struct node_set actors = triggers_consume(&self->triggers, self->state, trigger);
 
     self->poll_us = self->is_awaiting_trigger && now_us < self->await_from_us ? self->await_from_us
@@ -167,7 +167,7 @@ static void poll_trigger(struct nemesis *self, int64_t now_us) {
     }
 
     self->actor = draw_node(self, actors);
-    self->inject_us = now_us + fault->delay_hops * self->elect.timers.hop_us;
+    self->inject_us = now_us + fault->delay_hops * self->cluster.timers.hop_us;
     self->is_awaiting_trigger = false;
 }
 
@@ -189,15 +189,15 @@ static struct selector_context selector_context_for(const struct nemesis *self, 
     const uint8_t leader = state_leader(self->state, now_us);
     struct selector_context context =
         selector_context_current(self->state, leader != NODE_NONE ? leader : actor);
-    context.elect = &self->elect;
+    context.cluster = &self->cluster;
     context.anchor = actor;
     return context;
 }
 
 /* Returns the nodes other than the actor that no fault has disabled, or else one random other
  * node. */
-static struct node_set voters_of(struct nemesis *self, uint8_t actor) {
-    const struct node_set others = set_without(set_all(self->elect.nodes), actor);
+static struct node_set choose_voters(struct nemesis *self, uint8_t actor) {
+    const struct node_set others = set_without(set_all(self->cluster.node_count), actor);
     struct node_set voters = others;
     for (int i = 0; i < self->active.count; i++)
         voters = set_minus(voters, self->active.faults[i].disabled);
@@ -206,13 +206,13 @@ static struct node_set voters_of(struct nemesis *self, uint8_t actor) {
 }
 
 /* Returns the target nodes of a fault, or the empty set if its selector is sufficient. */
-static struct node_set target_of(struct nemesis *self, const struct scheduled_fault *fault,
-                                 const struct selector_context *context) {
+static struct node_set choose_target(struct nemesis *self, const struct scheduled_fault *fault,
+                                     const struct selector_context *context) {
     switch (fault->target) {
     case TARGET_ACTOR:
         return set_of(context->anchor);
     case TARGET_VOTERS:
-        return voters_of(self, context->anchor);
+        return choose_voters(self, context->anchor);
     case TARGET_LEADER:
         return set_of(context->leader);
     case TARGET_NEXT:
@@ -235,7 +235,7 @@ static void begin_fault(struct nemesis *self, const struct scheduled_fault *faul
     self->has_wiped |= fault->definition->family == FAMILY_WIPE;
     self->has_slow_network |= fault->definition->family == FAMILY_LATENCY;
 
-    const struct node_set target = target_of(self, fault, context);
+    const struct node_set target = choose_target(self, fault, context);
     const struct short_text names = short_set(target);
     const struct fault_params params = {
         .target = set_is_empty(target) ? NULL : names.data,
@@ -244,7 +244,7 @@ static void begin_fault(struct nemesis *self, const struct scheduled_fault *faul
                        : "",
     };
     struct text statements = text_local(2 * NOTE_BYTES);
-    fault_format_injection(fault, params, &self->elect.timers, "\n", &statements);
+    fault_format_injection(fault, params, &self->cluster.timers, "\n", &statements);
 
     struct active_fault *active =
         active_faults_add(&self->active, fault, target, statements.data, context, out);
@@ -257,7 +257,7 @@ static void begin_fault(struct nemesis *self, const struct scheduled_fault *faul
 static void inject_stage(struct nemesis *self, int64_t now_us, struct command_batch *out) {
     uint8_t actor = self->actor != NODE_NONE ? self->actor : state_leader(self->state, now_us);
     if (actor == NODE_NONE)
-        actor = draw_node(self, set_all(self->elect.nodes));
+        actor = draw_node(self, set_all(self->cluster.node_count));
 
     const struct selector_context context = selector_context_for(self, actor, now_us);
     const struct scheduled_fault *faults = self->schedule.faults;
@@ -300,7 +300,7 @@ static void end_faults(struct nemesis *self, int64_t faults_end_us) {
 
     /* The built-in election must keep a stable leader; with permanent cuts, beyond the recovery
      * deadline. */
-    self->end_us += 2 * self->elect.timers.lease_us;
+    self->end_us += 2 * self->cluster.timers.lease_us;
     if (self->has_permanent_faults && cuts_any(&self->active.cuts))
         self->end_us += plan_recovery_us(self->plan);
 }
@@ -332,15 +332,15 @@ void nemesis_init(struct nemesis *self, const struct fault_plan *plan, const str
     self->state = state;
     self->plan = plan;
     self->triggers.has_stored = options->profile.uses_storage;
-    self->elect = header.elect;
+    self->cluster = header.cluster;
     if (plan->programs != NULL)
-        self->elect.timers.vote_timeout_us = options->profile.failover_us;
+        self->cluster.timers.vote_timeout_us = options->profile.failover_us;
     self->generator =
         schedule_generator_for_simulation(&header, &options->profile, options->message_count);
     self->generator.has_permanent_faults = plan->has_permanent_faults;
     self->has_permanent_faults = self->generator.is_mild;
     self->commands_left = PLAN_COMMANDS_MAX - PLAN_FINAL_REPAIRS_MAX;
-    cuts_init(&self->active.cuts, self->elect.nodes);
+    cuts_init(&self->active.cuts, self->cluster.node_count);
 
     self->faults_end_us = TIME_NEVER;
     self->end_us = TIME_NEVER;
@@ -360,7 +360,7 @@ void nemesis_on_event(struct nemesis *self, const struct event *event) {
         self->poll_us = time_min(self->poll_us, event->t_us + 1);
 
     if (event->kind == EVENT_STOP && set_has(self->active.crash_pending, event->node)) {
-        const int64_t within_us = REVIVE_WITHIN_HOPS * self->elect.timers.hop_us;
+        const int64_t within_us = REVIVE_WITHIN_HOPS * self->cluster.timers.hop_us;
         self->revive_us[event->node] = event->t_us + 1 + draw_below_us(self, within_us);
     }
 }
@@ -370,7 +370,7 @@ static int64_t next_repair_us(const struct nemesis *self) {
     int64_t next_us = TIME_NEVER;
     for (int i = 0; i < self->active.count; i++)
         next_us = time_min(next_us, self->active.faults[i].end_us);
-    for (int node = 0; node < self->elect.nodes; node++)
+    for (int node = 0; node < self->cluster.node_count; node++)
         next_us = time_min(next_us, self->revive_us[node]);
     return next_us;
 }
@@ -386,7 +386,7 @@ int64_t nemesis_next_us(const struct nemesis *self) {
 }
 
 static void end_mid_response_crashes(struct nemesis *self, int64_t now_us) {
-    for (uint8_t node = 0; node < self->elect.nodes; node++) {
+    for (uint8_t node = 0; node < self->cluster.node_count; node++) {
         if (self->revive_us[node] > now_us)
             continue;
 

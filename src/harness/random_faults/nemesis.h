@@ -15,7 +15,7 @@
 #include "harness/random_faults/schedule_generator.h"
 #include "core/base/node.h"
 #include "core/base/rng.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 
@@ -30,7 +30,7 @@ struct nemesis {
     const struct fault_plan *plan; /* borrowed, like `options` and `state` */
     const struct plan_options *options;
     const struct state *state;
-    struct elect_config elect; /* timers.vote_timeout_us holds the failover time */
+    struct cluster_config cluster; /* timers.vote_timeout_us holds the failover time */
     struct schedule_generator generator;
     struct rng rng;
     struct triggers triggers;

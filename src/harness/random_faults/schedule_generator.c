@@ -57,7 +57,7 @@ enum {
 /* ---- applicable faults ---- */
 
 static int count_members(const struct trace_header *header) {
-    return header->elect.nodes - system_setup(header)->store_node_count -
+    return header->cluster.node_count - system_setup(header)->store_node_count -
            set_count(kinds_non_members(&header->programs.kinds));
 }
 
@@ -114,11 +114,11 @@ static unsigned targets_of_template(const struct fault_template *definition,
 struct schedule_generator schedule_generator_for_run(const struct trace_header *header) {
     struct schedule_generator generator = {
         .subject = header->subject,
-        .nodes = header->elect.nodes,
+        .nodes = header->cluster.node_count,
         .preserves_majority =
             header->subject != &subject_service &&
             action_is_listed(system_setup(header)->actions, ACTION_NAME_BOOTSTRAP),
-        .can_fail_over = header->elect.nodes >= 3 && count_members(header) >= 2,
+        .can_fail_over = header->cluster.node_count >= 3 && count_members(header) >= 2,
     };
 
     const struct fault_template *definition;
@@ -158,7 +158,7 @@ struct schedule_generator schedule_generator_for_simulation(const struct trace_h
     struct schedule_generator generator = schedule_generator_for_run(header);
     generator.has_stages = true;
     generator.tests_stability = header->programs.checks_stability && generator.nodes > 2;
-    generator.is_mild = header->subject->has_known_rules && header->elect.policy == QUORUM_NONE;
+    generator.is_mild = header->subject->has_known_rules && header->cluster.policy == QUORUM_NONE;
     generator.message_count = (uint16_t)message_count;
     generator.election_steps = profile->election_steps;
     generator.exempt_faults = fault_tolerance_exemptions(profile->tolerance) |
@@ -495,7 +495,7 @@ struct stage_builder {
     enum stage_phase phase; /* of the last stage; PHASE_COUNT before the first */
 };
 
-static bool one_in(struct stage_builder *self, uint32_t bound) {
+static bool draw_one_in(struct stage_builder *self, uint32_t bound) {
     return rng_below(self->rng, bound) == 0;
 }
 
@@ -547,7 +547,7 @@ static void draw_fault_duration(struct stage_builder *self, struct scheduled_fau
 
     fault->outlasted_stages = (uint8_t)DRAW(self, 14, 72, 12, 2);
     if (fault->outlasted_stages == 0) {
-        const int max_tenths = one_in(self, 4) ? 2 * TENTHS_PER_FAILOVER : BRIEF_MAX_TENTHS;
+        const int max_tenths = draw_one_in(self, 4) ? 2 * TENTHS_PER_FAILOVER : BRIEF_MAX_TENTHS;
         fault->duration_tenths = draw_between(self->rng, 1, max_tenths);
         return;
     }
@@ -596,7 +596,7 @@ static struct scheduled_fault *add_triggered_fault(struct stage_builder *self,
     fault->trigger = trigger;
     fault->delay_tenths = draw_between(self->rng, TENTHS_PER_FAILOVER / 2, LONG_MIN_TENTHS);
     fault->steps_to_skip = (uint8_t)DRAW(self, 88, 8, 2, 1, 1);
-    fault->delay_hops = one_in(self, 7);
+    fault->delay_hops = draw_one_in(self, 7);
 
     /* If an election has several phases, target each equally often. */
     if (trigger == TRIGGER_REQUEST && self->generator->election_steps > 1)
@@ -610,7 +610,7 @@ static struct scheduled_fault *add_triggered_fault(struct stage_builder *self,
 static void add_injected_messages(struct stage_builder *self,
                                   const struct fault_template *definition,
                                   struct scheduled_fault *stage) {
-    const enum fault_target target = one_in(self, 4) ? TARGET_NEXT : TARGET_ACTOR;
+    const enum fault_target target = draw_one_in(self, 4) ? TARGET_NEXT : TARGET_ACTOR;
     for (int left = draw_between(self->rng, 1, MESSAGES_PER_STAGE_MAX); left > 0; left--) {
         add_simultaneous_fault(self, definition, target)->message_index =
             (uint16_t)rng_below(self->rng, self->generator->message_count);
@@ -618,13 +618,13 @@ static void add_injected_messages(struct stage_builder *self,
 
     const struct fault_template *minority =
         fault_template_by_name(self->generator->subject, "minority");
-    if (allowed_targets(self->generator, minority) != 0 && one_in(self, 2)) {
+    if (allowed_targets(self->generator, minority) != 0 && draw_one_in(self, 2)) {
         stage->definition = minority;
         stage->outlasted_stages = (uint8_t)draw_between(self->rng, 0, 2);
         stage->duration_tenths = draw_between(self->rng, TENTHS_PER_FAILOVER, LONG_MAX_TENTHS);
     }
 
-    if (one_in(self, 2))
+    if (draw_one_in(self, 2))
         return;
 
     struct scheduled_fault *restart = add_simultaneous_fault(
@@ -643,7 +643,7 @@ static void add_companion(struct stage_builder *self, struct scheduled_fault *st
         (void)add_simultaneous_fault(self, definition, TARGET_NEXT);
     else
         (void)add_simultaneous_fault(self, definition,
-                                     one_in(self, 8) ? TARGET_ACTOR : TARGET_VOTERS);
+                                     draw_one_in(self, 8) ? TARGET_ACTOR : TARGET_VOTERS);
 }
 
 static enum fault_trigger draw_step_trigger(struct stage_builder *self) {
@@ -672,7 +672,7 @@ static bool add_stage(struct stage_builder *self, enum fault_trigger trigger) {
 
     /* A partition has an effect only if both sides run undisturbed for a failover. */
     if (stage->outlasted_stages > 0 &&
-        one_in(self, stage->definition->family == FAMILY_PARTITION ? 2 : 10))
+        draw_one_in(self, stage->definition->family == FAMILY_PARTITION ? 2 : 10))
         stage->quiet_tenths =
             (uint8_t)draw_between(self->rng, TENTHS_PER_FAILOVER, 2 * TENTHS_PER_FAILOVER);
 
@@ -685,7 +685,7 @@ static bool add_stage(struct stage_builder *self, enum fault_trigger trigger) {
 /* Forces a contested election, which randomized timeouts make rare.  Pausing all nodes makes their
  * timeouts expire together; isolating them makes each start its own election. */
 static void add_contested_election(struct stage_builder *self) {
-    const bool pauses = !one_in(self, 3);
+    const bool pauses = !draw_one_in(self, 3);
     self->schedule.faults[self->schedule.count++] =
         (struct scheduled_fault){ .definition = fault_template_by_name(
                                       self->generator->subject, pauses ? "pause" : "isolate"),
@@ -713,9 +713,9 @@ static struct schedule draw_stages(struct rng *rng, const struct schedule_genera
     struct stage_builder self = { .generator = generator, .rng = rng, .phase = PHASE_COUNT };
     const int count = generator->has_permanent_faults ? DRAW(&self, 3, 1, 1)
                                                       : draw_between(rng, STAGES_MIN, STAGES_MAX);
-    if (!generator->has_permanent_faults && one_in(&self, 4))
+    if (!generator->has_permanent_faults && draw_one_in(&self, 4))
         add_background_fault(&self);
-    if (one_in(&self, generator->has_permanent_faults ? 2 : 4))
+    if (draw_one_in(&self, generator->has_permanent_faults ? 2 : 4))
         add_contested_election(&self);
 
     bool resigns = false;
@@ -723,7 +723,7 @@ static struct schedule draw_stages(struct rng *rng, const struct schedule_genera
         if (self.schedule.count + STAGE_FAULTS_MAX + ENDING_FAULTS_MAX > SCHEDULE_CAPACITY)
             break;
 
-        const bool awaits_handover = resigns && one_in(&self, 3);
+        const bool awaits_handover = resigns && draw_one_in(&self, 3);
         resigns = add_stage(&self, awaits_handover ? TRIGGER_HANDOVER : draw_step_trigger(&self));
     }
 
@@ -733,7 +733,7 @@ static struct schedule draw_stages(struct rng *rng, const struct schedule_genera
 /* Adds one or two permanent faults, either in a stable cluster or during an election that the other
  * nodes must then finish. */
 static void add_permanent_faults(struct stage_builder *self) {
-    const bool starts_stable = one_in(self, 3);
+    const bool starts_stable = draw_one_in(self, 3);
     self->phase = PHASE_COUNT;
 
     /* Each draw has its own statement, since compilers differ in the order of arguments. */
@@ -742,11 +742,11 @@ static void add_permanent_faults(struct stage_builder *self) {
         self, starts_stable ? TRIGGER_STABLE : draw_step_trigger(self), definition);
     first->is_permanent = true;
     if (starts_stable) {
-        first->target = one_in(self, 3) ? TARGET_NEXT : TARGET_LEADER;
+        first->target = draw_one_in(self, 3) ? TARGET_NEXT : TARGET_LEADER;
         first->delay_tenths = draw_between(self->rng, 1, BRIEF_MAX_TENTHS);
     }
 
-    if (one_in(self, 4))
+    if (draw_one_in(self, 4))
         add_simultaneous_fault(self, draw_template_for(self, AS_PERMANENT), TARGET_NEXT)
             ->is_permanent = true;
 }
@@ -868,8 +868,8 @@ struct schedule schedule_generate(const struct schedule_generator *generator, ui
         drawn.schedule = draw_episodes(&rng, generator, seed);
     else if (generator->subject->has_known_rules && seed % SCATTERED_ONE_IN == 0 &&
              !generator->has_permanent_faults)
-        drawn.schedule =
-            one_in(&drawn, 2) ? draw_scattered(&rng, generator) : draw_mass_rejoin(&rng, generator);
+        drawn.schedule = draw_one_in(&drawn, 2) ? draw_scattered(&rng, generator)
+                                                : draw_mass_rejoin(&rng, generator);
     else if (seed % OUTAGES_ONE_IN == 0 && !generator->has_permanent_faults)
         drawn.schedule = draw_long_outage(&rng, generator);
     else if (may_be_slow && seed % SLOW_STAGES_ONE_IN == 0)
@@ -878,7 +878,7 @@ struct schedule schedule_generate(const struct schedule_generator *generator, ui
         drawn.schedule = draw_stages(&rng, generator);
 
     if (generator->has_permanent_faults && generator->subject->has_known_rules &&
-        !one_in(&drawn, 4))
+        !draw_one_in(&drawn, 4))
         add_permanent_cuts(&drawn);
     else if (generator->has_permanent_faults)
         add_permanent_faults(&drawn);

@@ -21,12 +21,12 @@ struct script_writer {
 };
 
 static int64_t failover_tenths_us(const struct trace_header *header, int tenths) {
-    return header->elect.timers.vote_timeout_us * tenths / TENTHS_PER_FAILOVER;
+    return header->cluster.timers.vote_timeout_us * tenths / TENTHS_PER_FAILOVER;
 }
 
 static void append_injection(const struct scheduled_fault *fault, const struct trace_header *header,
                              const char *separator, struct text *out) {
-    fault_format_injection(fault, (struct fault_params){}, &header->elect.timers, separator, out);
+    fault_format_injection(fault, (struct fault_params){}, &header->cluster.timers, separator, out);
 }
 
 /* ---- the scenario ---- */
@@ -152,7 +152,7 @@ void schedule_to_scenario(const struct schedule *schedule, const struct trace_he
     schedule_script_write(schedule, header, &script);
 
     ENSURE(scenario_parse(script.text, strlen(script.text), "random", out, &error, 1) == 0);
-    scenario_resolve_durations(out, &header->elect.timers);
+    scenario_resolve_durations(out, &header->cluster.timers);
 }
 
 /* ---- description ---- */

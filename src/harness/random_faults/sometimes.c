@@ -27,7 +27,8 @@ static void on_role(struct sometimes *self, const struct state *before, const st
 
     mark_seen(self, SOMETIMES_NEVER_LED, event->reason == REASON_CANDIDATE_TIMEOUT);
     mark_seen(self, SOMETIMES_TERM_NEEDED, event->reason == REASON_TERM_NEEDED);
-    for (uint8_t other = 0; other < before->elect.nodes && event->role == ROLE_CANDIDATE; other++) {
+    for (uint8_t other = 0; other < before->cluster.node_count && event->role == ROLE_CANDIDATE;
+         other++) {
         mark_seen(self, SOMETIMES_TWO_CANDIDATES,
                   other != event->node && before->node[other].role == ROLE_CANDIDATE);
     }
@@ -45,7 +46,7 @@ static bool has_one_way_link(const struct cuts *cuts) {
 
 static void on_lease(struct sometimes *self, const struct state *before,
                      const struct event *event) {
-    const uint8_t nodes = before->elect.nodes, votes = set_count(event->votes);
+    const uint8_t nodes = before->cluster.node_count, votes = set_count(event->votes);
     const bool is_election = !before->node[event->node].has_led;
     mark_seen(self, SOMETIMES_NODE_DOWN,
               is_election && !set_equal(state_live(before), set_all(nodes)));
@@ -55,7 +56,7 @@ static void on_lease(struct sometimes *self, const struct state *before,
     /* The node still leads although its lease from before the cuts has expired. */
     mark_seen(self, SOMETIMES_HALF_CONNECTED,
               set_has(self->leading_since_cut, event->node) && has_one_way_link(&before->cuts) &&
-                  event->t_us > self->cut_us + before->elect.timers.lease_us);
+                  event->t_us > self->cut_us + before->cluster.timers.lease_us);
     mark_seen(self, SOMETIMES_BARE_QUORUM, votes < nodes && votes == state_quorum_size(before));
     mark_seen(self, SOMETIMES_FAST_AND_SLOW,
               !set_is_empty(self->fast_clocks) && !set_is_empty(self->slow_clocks));

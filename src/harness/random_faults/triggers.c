@@ -84,8 +84,9 @@ static void on_role(struct triggers *self, const struct event *event) {
     self->resigning = set_intersect(self->resigning, self->leaders);
 }
 
-/* The events of the built-in election identify their step directly. */
-static unsigned triggers_of_builtin_event(struct triggers *self, const struct event *event) {
+/* Returns the triggers that an event of the built-in election matches.  Such an event identifies
+ * its step directly. */
+static unsigned handle_builtin_event(struct triggers *self, const struct event *event) {
     switch (event->kind) {
     case EVENT_SEND:
         return event->message == MESSAGE_PRE_VOTE && event->from == event->origin ? TRIGGER(TIMEOUT)
@@ -109,7 +110,7 @@ static unsigned triggers_of_builtin_event(struct triggers *self, const struct ev
 bool triggers_on_event(struct triggers *self, const struct state *state,
                        const struct event *event) {
     if (state->subject->has_known_rules) {
-        const unsigned triggers = triggers_of_builtin_event(self, event);
+        const unsigned triggers = handle_builtin_event(self, event);
         if (triggers != 0)
             self->node[event->kind == EVENT_SEND ? event->from : event->node].triggers |= triggers;
         return triggers != 0;
@@ -152,10 +153,10 @@ bool triggers_on_event(struct triggers *self, const struct state *state,
     }
 }
 
-struct node_set triggers_matching_nodes(struct triggers *self, const struct state *state,
-                                        enum fault_trigger trigger) {
+struct node_set triggers_end_steps(struct triggers *self, const struct state *state,
+                                   enum fault_trigger trigger) {
     struct node_set nodes = SET_EMPTY;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         end_step(self, state, node);
         if ((self->node[node].triggers >> trigger & 1) != 0)
             nodes = set_with(nodes, node);
@@ -166,8 +167,8 @@ struct node_set triggers_matching_nodes(struct triggers *self, const struct stat
 
 struct node_set triggers_consume(struct triggers *self, const struct state *state,
                                  enum fault_trigger trigger) {
-    const struct node_set nodes = triggers_matching_nodes(self, state, trigger);
-    for (uint8_t node = 0; node < state->elect.nodes; node++)
+    const struct node_set nodes = triggers_end_steps(self, state, trigger);
+    for (uint8_t node = 0; node < state->cluster.node_count; node++)
         self->node[node].triggers = 0;
     return nodes;
 }

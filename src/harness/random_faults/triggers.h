@@ -31,11 +31,11 @@ struct triggers {
  * of a step. */
 bool triggers_on_event(struct triggers *self, const struct state *state, const struct event *event);
 
-/* Returns the nodes whose steps have matched `trigger` since the last triggers_consume().  Call it
- * only between steps. */
-struct node_set triggers_matching_nodes(struct triggers *self, const struct state *state,
-                                        enum fault_trigger trigger);
+/* Ends each node's current step, so call it only between steps.  Returns the nodes whose steps
+ * have matched `trigger` since the last triggers_consume(). */
+struct node_set triggers_end_steps(struct triggers *self, const struct state *state,
+                                   enum fault_trigger trigger);
 
-/* Like triggers_matching_nodes(), but then clears all steps. */
+/* Like triggers_end_steps(), but then clears all steps. */
 struct node_set triggers_consume(struct triggers *self, const struct state *state,
                                  enum fault_trigger trigger);

@@ -191,7 +191,7 @@ static int parse(struct expected_file *self, size_t bytes) {
         struct reader reader;
         size_t length;
         const char *text = text_next_line(&at, end, &length);
-        reader_init(&reader, text, length, self->header->elect.nodes);
+        reader_init(&reader, text, length, self->header->cluster.node_count);
         if (!reader.failed)
             read_row(self, &reader, line);
         if (reader.failed)

@@ -218,7 +218,7 @@ static int execute_all(struct survey *self) {
     }
 
     results->subject = results_copy_string(results, phrases_of(&request->spec.header).name);
-    results->totals[SURVEY_NODES] = request->spec.header.elect.nodes;
+    results->totals[SURVEY_NODES] = request->spec.header.cluster.node_count;
     results->totals[SURVEY_FAULT_US] = request->fault_us;
     results->totals[SURVEY_REPEATS] = (int64_t)request->limits.repeats;
     for (int i = 0; i < request->fault_count; i++)

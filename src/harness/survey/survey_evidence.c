@@ -24,8 +24,8 @@ static bool checks_health(enum survey_phase phase) {
 }
 
 static int64_t served_us(const struct phase_evidence *phase) {
-    const struct streak *streak = &phase->served_streak;
-    return streak->first_us != TIME_NEVER ? streak->last_us - streak->first_us : 0;
+    const struct served_interval *interval = &phase->served;
+    return interval->first_us != TIME_NEVER ? interval->last_us - interval->first_us : 0;
 }
 
 static const char *name_or_null(uint8_t node) {

@@ -88,7 +88,7 @@ static void write_inputs(const void *context, struct writer *out) {
     /* The number of nodes can also follow from the files. */
     writer_begin(out, input_source_keys[INPUT_OPTION], '[');
     write_input("command", self->header->programs.command, out);
-    write_input("nodes", short_count(self->header->elect.nodes).data, out);
+    write_input("nodes", short_count(self->header->cluster.node_count).data, out);
     for (int i = 0; i < self->line->option_count; i++) {
         const char *name = self->line->options[i].name;
         if (!command_line_always_omits(name) && !text_equal(name, "nodes"))

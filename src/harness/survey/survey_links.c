@@ -46,8 +46,8 @@ static void add_followers(struct role_list *self, struct node_set followers) {
     }
 }
 
-void survey_links_find(struct survey_links *out, const struct state *state, uint8_t leader,
-                       bool wants_all_links) {
+void survey_links_select(struct survey_links *out, const struct state *state, uint8_t leader,
+                         bool wants_all_links) {
     struct role_list found = { .wants_all_links = wants_all_links };
     out->count = 0;
     if (leader == NODE_NONE)
@@ -56,7 +56,7 @@ void survey_links_find(struct survey_links *out, const struct state *state, uint
     const struct node_set followers = selector_follower_candidates(state, leader);
     add_role(&found, leader, "leader");
     add_followers(&found, followers);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (node != leader && !set_has(followers, node))
             add_role(&found, node, state->node[node].role_name);
     }
@@ -69,7 +69,7 @@ void survey_links_find(struct survey_links *out, const struct state *state, uint
 }
 
 int survey_links_max_rows(const struct trace_header *header) {
-    const int nodes = header->elect.nodes;
+    const int nodes = header->cluster.node_count;
     return nodes * (nodes - 1) / 2 + (nodes > 2 && survey_links_can_move_leader(header));
 }
 

@@ -34,8 +34,8 @@ struct survey_links {
 /* Finds the distinct links of a running cluster; there are none if `leader` is NODE_NONE.  If
  * wants_all_links is true, lists every link, as needed for a user's own system whose symmetry is
  * unknown. */
-void survey_links_find(struct survey_links *out, const struct state *state, uint8_t leader,
-                       bool wants_all_links);
+void survey_links_select(struct survey_links *out, const struct state *state, uint8_t leader,
+                         bool wants_all_links);
 /* Returns the most rows that `link-cut` can have.  The roles are not known before a cluster runs.
  */
 int survey_links_max_rows(const struct trace_header *header);

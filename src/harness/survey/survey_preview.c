@@ -186,7 +186,7 @@ int survey_preview(const struct survey_selection *selection, const struct expect
     monitor_init(&self->monitor, header, NULL);
 
     document_add(&self->document, BLOCK_TITLE, "%s, %d nodes", phrases_of(header).name,
-                 header->elect.nodes);
+                 header->cluster.node_count);
     add_rows(self, selection);
     add_items(self, changes.data);
     if (self->row_count > 0)

@@ -149,7 +149,7 @@ static struct phase_evidence *begin_phase(const struct row_step *self, enum surv
     struct phase_evidence *phase = &self->row->phase[which];
     *phase = (struct phase_evidence){ .from_us = self->now_us,
                                       .timeout_us = limit_us,
-                                      .served_streak = streak_begin(self->now_us),
+                                      .served = served_interval_begin(self->now_us),
                                       .leader = self->row->leader,
                                       .successor = NODE_NONE };
     self->row->current_phase = which;
@@ -181,7 +181,7 @@ static int64_t cpu_wait_us(const struct row_step *self, const struct phase_evide
     const struct node_set broken = health_broken_nodes(self->state, self->now_us);
     if (!set_is_empty(set_intersect(broken, phase->unhealthy_nodes)) ||
         (!self->system->has_store && health_is_outage_certain(self->state) &&
-         phase->served_streak.first_us == TIME_NEVER))
+         phase->served.first_us == TIME_NEVER))
         return 0;
     return busy_waited_us(&self->state->busy, phase->from_us, self->now_us);
 }
@@ -243,8 +243,8 @@ static bool end_phase_at_deadline(const struct row_step *self, struct phase_evid
 
 /* Returns true, and records the failure, if the cluster serves, but without a member or not the
  * running client, and that is accepted.  The phase then goes on to check the application. */
-static bool tolerates_problem(const struct row_step *self, struct phase_evidence *phase,
-                              enum phase_problem problem) {
+static bool record_tolerable_problem(const struct row_step *self, struct phase_evidence *phase,
+                                     enum phase_problem problem) {
     const uint32_t tolerable = CHECK_BIT(CHECK_UNHEALTHY_MEMBER) | CHECK_BIT(CHECK_STUCK_CLIENT);
     if (!record_problem(self, phase, problem))
         return false;
@@ -279,7 +279,7 @@ static void observe_service(const struct row_step *self, struct phase_evidence *
     const struct node_set others =
         phase->leader != NODE_NONE ? set_without(leaders, phase->leader) : leaders;
 
-    streak_update(&phase->served_streak, self->state, self->now_us);
+    served_interval_update(&phase->served, self->state, self->now_us);
     if (phase->successor == NODE_NONE && !set_is_empty(others)) {
         phase->successor = set_first(others);
         phase->takeover_us = self->now_us;
@@ -309,7 +309,7 @@ static void observe_health(const struct row_step *self, struct phase_evidence *p
 
     if (!set_is_empty(nodes)) {
         record_unhealthy(self, phase, nodes);
-        phase->served_streak = streak_begin(self->now_us);
+        phase->served = served_interval_begin(self->now_us);
         row->unhealthy_us = self->now_us;
         row->compared_us = TIME_NEVER;
         request_diagnosis(self, phase);
@@ -391,7 +391,7 @@ static const char *describe_wait(const struct row_step *self, const struct phase
         return "all nodes to be healthy";
     if (goal->needs_takeover)
         return "another leader";
-    if (phase->served_streak.first_us == TIME_NEVER)
+    if (phase->served.first_us == TIME_NEVER)
         return "service to resume";
     return phase->has_served ? "delayed effects" : "steady service";
 }
@@ -437,16 +437,18 @@ static bool await_app(const struct row_step *self, struct phase_evidence *phase)
 /* Waits until the goal is met or the deadline has passed, and then ends the phase. */
 static bool await_goal(const struct row_step *self, struct phase_evidence *phase,
                        struct phase_goal goal) {
-    const struct streak *streak = &phase->served_streak;
+    const struct served_interval *interval = &phase->served;
     if (phase->cluster_recovered_us > 0)
         return await_app(self, phase);
     if (goal.needs_health)
         observe_health(self, phase);
 
-    const int64_t window_end_us = time_plus(streak->first_us, window_us(self));
+    const int64_t window_end_us = time_plus(interval->first_us, window_us(self));
     const int64_t end_us = time_max(window_end_us, goal.until_us);
-    const bool is_served = streak_has_lasted_until(streak, self->state, end_us, self->now_us);
-    phase->has_served |= streak_has_lasted_until(streak, self->state, window_end_us, self->now_us);
+    const bool is_served =
+        served_interval_has_lasted_until(interval, self->state, end_us, self->now_us);
+    phase->has_served |=
+        served_interval_has_lasted_until(interval, self->state, window_end_us, self->now_us);
 
     /* A stuck client must not hide that the members differ. */
     const bool is_nearly_served =
@@ -456,19 +458,19 @@ static bool await_goal(const struct row_step *self, struct phase_evidence *phase
     if (self->out->kind == SURVEY_COMPARE)
         return false;
 
-    /* A late outage gets a full timeout, and a streak that began in time may finish. */
+    /* A late outage gets a full timeout, and a served interval that began in time may finish. */
     int64_t from_us =
         state_store_is_unavailable(self->state) ? phase->from_us : store_recovered_us(self, phase);
     if (phase->has_served && !goal.needs_takeover)
         from_us = time_max(from_us, goal.until_us);
     int64_t last_us = deadline_us(self, phase, from_us);
-    if (streak->first_us <= last_us)
-        last_us = time_max(last_us, end_us + streak->max_gap_us + COMPARISON_US);
+    if (interval->first_us <= last_us)
+        last_us = time_max(last_us, end_us + interval->max_gap_us + COMPARISON_US);
     if (!is_met && self->now_us < last_us)
         return wait_for(self, describe_wait(self, phase, &goal), last_us);
 
     record_goal(self, phase, &goal);
-    for (uint8_t node = 0; node < self->state->elect.nodes; node++)
+    for (uint8_t node = 0; node < self->state->cluster.node_count; node++)
         phase->node_health[node] = *health_of(self->state, node);
     phase->checked_nodes =
         self->system->has_store ? state_instances(self->state) : self->system->system_nodes;
@@ -476,7 +478,7 @@ static bool await_goal(const struct row_step *self, struct phase_evidence *phase
         record_unhealthy(self, phase, SET_EMPTY);
     } else {
         const enum phase_problem problem = diagnose_problem(self, phase, is_served);
-        if (!tolerates_problem(self, phase, problem))
+        if (!record_tolerable_problem(self, phase, problem))
             return end_phase_at_deadline(self, phase, problem);
     }
 
@@ -587,7 +589,7 @@ static bool inject_fault(const struct row_step *self) {
 }
 
 static bool is_shutting_down(const struct state *state) {
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (state->node[node].live && state->node[node].stop_cause == STOP_SHUTDOWN)
             return true;
     }
@@ -781,7 +783,7 @@ static bool check_recovery(const struct row_step *self) {
     /* Without writes to read back, waiting for the deadline cannot change a failed row. */
     const bool is_decided = self->monitor->verdict.exit == EXIT_VIOLATED && has_failed(self) &&
                             state_is_measured_by_work(self->state) &&
-                            phase->served_streak.first_us == TIME_NEVER;
+                            phase->served.first_us == TIME_NEVER;
     if (!is_decided || self->now_us < back_us + row->observation_us)
         return false;
 
@@ -930,7 +932,7 @@ static bool end_round(const struct row_step *self) {
 
 /* Returns the nodes that have yet to be restarted.  Proxies and spares have no version. */
 static struct node_set pending_nodes(const struct row_step *self) {
-    struct node_set nodes = set_all(self->state->elect.nodes);
+    struct node_set nodes = set_all(self->state->cluster.node_count);
     if (survey_row_tests_service(self->row))
         nodes = set_minus(state_instances(self->state), state_leaders(self->state, self->now_us));
     for (uint8_t node = 0; node < NODES_MAX && survey_needs_upgrade(self->fault); node++) {
@@ -1086,8 +1088,8 @@ static step_function *current_step(const struct survey_row *self) {
     return self->is_abandoned ? NULL : sequences[self->plan.fault->survey->sequence][self->step];
 }
 
-struct survey_action survey_row_next_action(struct survey_row *self, const struct monitor *monitor,
-                                            int64_t now_us) {
+struct survey_action survey_row_advance(struct survey_row *self, const struct monitor *monitor,
+                                        int64_t now_us) {
     struct survey_action action = { .kind = SURVEY_WAIT };
     struct row_step step = { .row = self,
                              .monitor = monitor,
@@ -1127,9 +1129,10 @@ static int64_t max_goal_us(const struct row_step *self, int64_t limit_us, int64_
     const int64_t store_us = self->system->has_store ? limit_us : 0;
     const int64_t backoff_us =
         self->setup->configured_wait_timeout_us > 0 ? 0 : self->setup->failover_backoff_us;
-    /* A streak that begins at the deadline needs a window, and then a gap of up to three. */
-    const int64_t streak_us = 4 * window_us(self) + COMPARISON_US;
-    return store_us + observed_us + limit_us + backoff_us + streak_us +
+    /* A served interval that begins at the deadline needs a window, and then a gap of up to
+     * three. */
+    const int64_t interval_us = 4 * window_us(self) + COMPARISON_US;
+    return store_us + observed_us + limit_us + backoff_us + interval_us +
            (app->is_present ? app_max_wait_us(app) : 0);
 }
 

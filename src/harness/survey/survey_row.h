@@ -73,10 +73,10 @@ struct phase_evidence {
     enum phase_result result;
     enum phase_problem problem;
     int64_t from_us, until_us;
-    int64_t timeout_us;          /* excluding the extension for CPU contention */
-    bool was_overloaded;         /* CPU contention exceeded the maximum extension */
-    struct streak served_streak; /* the latest period of continuous service */
-    bool has_served;             /* some such period lasted a whole window */
+    int64_t timeout_us;            /* excluding the extension for CPU contention */
+    bool was_overloaded;           /* CPU contention exceeded the maximum extension */
+    struct served_interval served; /* the latest period of continuous service */
+    bool has_served;               /* some such period lasted a whole window */
     /* When the cluster recovered, or 0.  After that the phase waits only for the application. */
     int64_t cluster_recovered_us;
 
@@ -167,10 +167,11 @@ void survey_row_init(struct survey_row *self, struct survey_plan plan);
 /* Handles the next event, after the monitor has processed it. */
 void survey_row_handle_event(struct survey_row *self, const struct monitor *monitor,
                              const struct event *event);
-/* Returns the next action.  Once the cluster has started, call this after each event and at least
- * every STEADY_POLL_US, but not while statements are still running. */
-struct survey_action survey_row_next_action(struct survey_row *self, const struct monitor *monitor,
-                                            int64_t now_us);
+/* Runs the row's steps that are due, and returns the next action.  Once the cluster has started,
+ * call this after each event and at least every STEADY_POLL_US, but not while statements are still
+ * running. */
+struct survey_action survey_row_advance(struct survey_row *self, const struct monitor *monitor,
+                                        int64_t now_us);
 
 /* Returns the time from the baseline to the end of a row if each of its waits lasts until its
  * deadline, on a machine that is not busy.  `monitor` has seen no event, and the cluster takes

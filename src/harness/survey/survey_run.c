@@ -39,8 +39,8 @@ static void choose_link(struct survey_observer *self, struct run *run) {
     const struct state *state = &session->monitor.state;
 
     struct survey_links links;
-    survey_links_find(&links, state, state_leader(state, session->now_us),
-                      header_is_custom_system(&session->header));
+    survey_links_select(&links, state, state_leader(state, session->now_us),
+                        header_is_custom_system(&session->header));
     const int to_last = survey_links_find_last_follower(&links);
     if (!atomic_exchange(&self->shared->has_started, true)) {
         self->shared->can_move_leader =
@@ -96,7 +96,7 @@ static void end_row(struct survey_observer *self, struct run *run) {
 static void advance(struct survey_observer *self, struct run *run) {
     const struct session *session = run_session(run);
     const struct survey_action action =
-        survey_row_next_action(self->row, &session->monitor, session->now_us);
+        survey_row_advance(self->row, &session->monitor, session->now_us);
 
     switch (action.kind) {
     case SURVEY_WAIT:

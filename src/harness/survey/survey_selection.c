@@ -46,7 +46,7 @@ static void init_model(struct cluster_model *self, const struct trace_header *he
     system_setup(&self->header)->movable_clocks = true;
     system_setup(&self->header)->movable_addresses = true;
     self->roles = (struct selector_context){
-        .elect = &self->header.elect,
+        .cluster = &self->header.cluster,
         .leader = leader,
         .anchor = leader,
         .followers = set_without(header_instances(header), leader),
@@ -108,8 +108,8 @@ static void find_effect(struct cluster_model *self, const struct fault_template 
 
     struct text other_commands = text_init(out->other_commands, sizeof out->other_commands);
     struct external_client client;
-    cuts_init(&out->cuts, self->header.elect.nodes);
-    external_client_init(&client, self->header.elect.nodes);
+    cuts_init(&out->cuts, self->header.cluster.node_count);
+    external_client_init(&client, self->header.cluster.node_count);
 
     for (int i = 0; i < self->injection.count; i++) {
         const int count = statement_resolve_commands(&self->injection.line[i].statement,

@@ -89,7 +89,7 @@ static int64_t on_poll(void *context, struct run *run) {
         return TIME_NEVER;
 
     if (has_failed && self->end_us == TIME_NEVER)
-        self->end_us = session->now_us + session->header.elect.timers.vote_timeout_us;
+        self->end_us = session->now_us + session->header.cluster.timers.vote_timeout_us;
     const bool is_over = has_failed && session->now_us >= self->end_us && !may_lose_writes(session);
 
     /* Without a scenario the run ends like any other: the clients read their writes back. */

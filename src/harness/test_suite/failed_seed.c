@@ -173,7 +173,7 @@ static void report_rerun(const struct failed_seed *self, const struct rerun *rer
     else
         text_appendf(&note, "found by random faults, %s %d fault%s", rerun->prefix,
                      rerun->fault_count, plural((uint64_t)rerun->fault_count));
-    text_appendf(&note, " on %d nodes", rerun->run->spec.header.elect.nodes);
+    text_appendf(&note, " on %d nodes", rerun->run->spec.header.cluster.node_count);
 
     struct entry *entry = add_entry(self, rerun->run, note.data);
     struct text advice = text_local(RUN_LINE_BYTES);

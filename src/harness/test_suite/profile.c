@@ -79,7 +79,7 @@ static void after_event(void *context, struct run *run, const struct event *even
 
 static int64_t phase_end_us(const struct profiler *self, const struct trace_header *header) {
     return self->start_us + (self->phase == PROFILE_SETTLING
-                                 ? SETTLING_HOPS * header->elect.timers.hop_us
+                                 ? SETTLING_HOPS * header->cluster.timers.hop_us
                                  : header->programs.recover_us);
 }
 
@@ -143,7 +143,7 @@ void profile_measure(const struct run_spec *spec, struct program_profile *out,
                      struct run_result *result) {
     struct profiler self = { .profile = out };
     *out = (struct program_profile){ .failover_us =
-                                         FAILOVER_HOPS_MIN * spec->header.elect.timers.hop_us };
+                                         FAILOVER_HOPS_MIN * spec->header.cluster.timers.hop_us };
 
     run_execute(spec,
                 &(struct run_observer){ &self, .after_event = after_event, .before_step = on_poll },

@@ -321,7 +321,7 @@ static void prepare_programs(struct random_search *self, struct plan_options *op
 
     options->programs = &self->programs;
     options->policy = QUORUM_MAJORITY; /* which survives every kind of fault */
-    options->timers.hop_us = request->spec.header.elect.timers.hop_us;
+    options->timers.hop_us = request->spec.header.cluster.timers.hop_us;
 
     measure_profile(self, options);
     self->reporter->results.totals[TOTAL_WAIVED] = options->profile.tolerance.waived;

@@ -88,9 +88,9 @@ static const char *adapt_scenario(const struct test_request *request, struct sce
     if (!run_header_build(&settings, scenario, NULL, out, &diagnostics))
         return "different timers are needed";
 
-    scenario_resolve_durations(scenario, &out->elect.timers);
+    scenario_resolve_durations(scenario, &out->cluster.timers);
     if (out->subject->has_known_rules)
-        return out->elect.policy == QUORUM_NONE && scenario->intended_for[0] != '\0'
+        return out->cluster.policy == QUORUM_NONE && scenario->intended_for[0] != '\0'
                    ? "a quorum is needed"
                    : NULL;
 

@@ -67,7 +67,8 @@ static const struct cluster_trial *trial_of(const struct campaign_run *run) {
 
 /* ---- choosing runs ---- */
 
-static bool is_schedule_supported(struct cluster_search *self, const struct schedule *schedule) {
+/* Converts the schedule into self->scenario.  Returns false if that cannot run here. */
+static bool try_schedule_as_scenario(struct cluster_search *self, const struct schedule *schedule) {
     struct trace_header header = self->request->spec.header;
     cluster_trial_prepare(schedule, &header);
     schedule_to_scenario(schedule, &header, &self->scenario);
@@ -87,7 +88,7 @@ static void init_generator(struct cluster_search *self) {
                                                .target = (enum fault_target)__builtin_ctz(*targets),
                                                .link = { 0, 1 } };
 
-        if (!is_schedule_supported(self, &(struct schedule){ 1, { fault } }))
+        if (!try_schedule_as_scenario(self, &(struct schedule){ 1, { fault } }))
             *targets = 0;
     }
 }

@@ -111,7 +111,7 @@ static void prepare_check(const struct model_search *self, struct campaign_run *
     check->header = run->spec.header;
     check->trace_path = run->spec.scratch_trace_path;
     check->request = *self->request->model;
-    check->request.config.elect.nodes = run->spec.header.elect.nodes;
+    check->request.config.cluster.node_count = run->spec.header.cluster.node_count;
 
     struct search_limits *limits = &check->request.limits;
     current_spec = &run->spec;
@@ -129,7 +129,7 @@ static enum err run_checks(const struct model_search *self, struct campaign_run 
                            struct err_info *info) {
     const struct model_request *requested = self->request->model;
     const bool chooses_faults =
-        requested->config.elect.broken_rules.bits != 0 && !requested->has_fault_bounds;
+        requested->config.cluster.broken_rules.bits != 0 && !requested->has_fault_bounds;
     struct model_check *check = run->private_data;
     struct explore_config *config = &check->request.config;
 
@@ -137,7 +137,7 @@ static enum err run_checks(const struct model_search *self, struct campaign_run 
         prepare_check(self, run);
         if (chooses_faults) {
             memcpy(config->bound, faults_for_rules[i], sizeof config->bound);
-            config->checks_liveness = config->elect.policy != QUORUM_NONE &&
+            config->checks_liveness = config->cluster.policy != QUORUM_NONE &&
                                       explore_checks_property(config, PROPERTY_RECOVERY);
         }
 
@@ -199,7 +199,8 @@ static const char *repeat_command(const struct model_search *self,
     const struct command_line_edits changes = {
         .without = { "time" },
         .with = { { .name = "only", .text = "model" },
-                  { .name = "nodes", .text = text_temp("%d", check->request.config.elect.nodes) },
+                  { .name = "nodes",
+                    .text = text_temp("%d", check->request.config.cluster.node_count) },
                   { .name = check->request.limits.jobs == 1 ? "jobs" : NULL, .text = "1" },
                   { is_only_search(self->request) ? NULL : "states", states, .is_setting = true } },
         .unmet_needs = test_unmet_needs(1u << SEARCH_MODEL, check->header.subject),

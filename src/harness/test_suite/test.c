@@ -93,7 +93,7 @@ static void interleave_searches(struct tester *self) {
 static void describe_subject(const struct trace_header *header, struct text *out) {
     text_append(out, phrases_of(header).name);
     if (header->subject->has_known_rules)
-        text_appendf(out, ", quorum %s", quorum_table[header->elect.policy].name);
+        text_appendf(out, ", quorum %s", quorum_table[header->cluster.policy].name);
     phrases_append_broken_rules(header, out);
 }
 
@@ -125,7 +125,7 @@ static void note_subject(const struct run_spec *spec, struct results *results) {
 
     for (enum property property = PROPERTY_ELECTION_SAFETY; property <= PROPERTY_SINGLE_LEADER;
          property++) {
-        if (property_applies(property, header->subject, header->elect.policy))
+        if (property_applies(property, header->subject, header->cluster.policy))
             results->totals[TOTAL_TWO_LEADERS] |= INT64_C(1) << property;
     }
 }

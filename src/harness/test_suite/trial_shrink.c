@@ -135,11 +135,11 @@ int trial_shrink(struct trial *trial, struct fault_plan *plan, const struct run_
     self->best = plan;
     self->failure = trial;
 
-    const uint8_t nodes = plan->config.nodes;
+    const uint8_t nodes = plan->config.node_count;
     if (plan->is_recorded) {
         shrink(self, keep_commands, plan_count_faults(plan));
         shrink(self, keep_nodes, nodes);
-        if (plan->config.nodes < nodes)
+        if (plan->config.node_count < nodes)
             shrink(self, keep_commands, plan_count_faults(plan));
     } else {
         /* A different cluster size generates different schedules, so shrink the size first. */

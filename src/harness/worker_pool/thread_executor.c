@@ -1,4 +1,4 @@
-/* A thread pool with one queue of waiting jobs and one of finished jobs. */
+/* A thread pool with one queue of waiting runs and one of finished runs. */
 #include "harness/worker_pool/thread_executor.h"
 
 #include <errno.h>
@@ -14,57 +14,59 @@
 #include "core/base/require.h"
 #include "runtime/threads/sys.h"
 
-/* Results are consumed in order, so queue enough jobs that one long run does not idle the other
+/* Results are consumed in order, so queue enough runs that one long run does not idle the other
  * threads. */
-enum { JOBS_PER_THREAD = 16 };
+enum { RUNS_PER_THREAD = 16 };
 
 struct thread_pool {
     pthread_mutex_t lock; /* guards the members up to is_closing */
     pthread_cond_t has_waiting, has_ended;
-    struct job *waiting, *ended;
+    struct pending_run *waiting, *ended;
     bool is_closing;
 
-    int outstanding; /* jobs that were added and not collected */
+    int outstanding; /* runs that were added and not collected */
     int thread_count, threads_max;
     pthread_t thread[];
 };
 
-static void push(struct job **queue, struct job *job) {
+static void push(struct pending_run **queue, struct pending_run *pending) {
     while (*queue != NULL)
         queue = &(*queue)->next_queued;
 
-    job->next_queued = NULL;
-    *queue = job;
+    pending->next_queued = NULL;
+    *queue = pending;
 }
 
-static void push_job(struct thread_pool *self, struct job **queue, pthread_cond_t *filled,
-                     struct job *job) {
+static void push_run(struct thread_pool *self, struct pending_run **queue, pthread_cond_t *filled,
+                     struct pending_run *pending) {
     pthread_mutex_lock(&self->lock);
-    push(queue, job);
+    push(queue, pending);
     pthread_mutex_unlock(&self->lock);
     pthread_cond_signal(filled);
 }
 
-/* Waits for the first job of a queue.  Returns NULL if the pool closes. */
-static struct job *pop_job(struct thread_pool *self, struct job **queue, pthread_cond_t *filled) {
+/* Waits for the first run of a queue.  Returns NULL if the pool closes. */
+static struct pending_run *pop_run(struct thread_pool *self, struct pending_run **queue,
+                                   pthread_cond_t *filled) {
     pthread_mutex_lock(&self->lock);
     while (*queue == NULL && !self->is_closing)
         pthread_cond_wait(filled, &self->lock);
 
-    struct job *job = *queue;
-    if (job != NULL)
-        *queue = job->next_queued;
+    struct pending_run *pending = *queue;
+    if (pending != NULL)
+        *queue = pending->next_queued;
     pthread_mutex_unlock(&self->lock);
-    return job;
+    return pending;
 }
 
 static void *thread_main(void *pool) {
     struct thread_pool *self = pool;
 
-    for (struct job *job; (job = pop_job(self, &self->waiting, &self->has_waiting)) != NULL;) {
-        if (!run_must_stop(&job->run.spec))
-            job_execute(job);
-        push_job(self, &self->ended, &self->has_ended, job);
+    for (struct pending_run *pending;
+         (pending = pop_run(self, &self->waiting, &self->has_waiting)) != NULL;) {
+        if (!run_must_stop(&pending->run.spec))
+            pending_run_execute(pending);
+        push_run(self, &self->ended, &self->has_ended, pending);
     }
 
     return NULL;
@@ -99,40 +101,40 @@ static void close_threads(void *pool) {
     free(self);
 }
 
-static enum err add_job(void *pool, struct job *job, struct err_info *info) {
+static enum err add_run(void *pool, struct pending_run *pending, struct err_info *info) {
     struct thread_pool *self = pool;
 
     if (self->thread_count < self->threads_max) {
         if (!sys_start_thread(&self->thread[self->thread_count], thread_main, self))
-            return err_describe(info, ERR_NO_THREAD, "cannot start a job: %s; try fewer (--jobs)",
-                                strerror(errno));
+            return err_describe(info, ERR_NO_THREAD,
+                                "cannot start a thread: %s; try fewer (--jobs)", strerror(errno));
         self->thread_count++;
     }
 
     self->outstanding++;
-    push_job(self, &self->waiting, &self->has_waiting, job);
+    push_run(self, &self->waiting, &self->has_waiting, pending);
     return ERR_NONE;
 }
 
-static bool has_capacity(void *pool, const struct campaign *campaign, int jobs) {
+static bool has_capacity(void *pool, const struct campaign *campaign, int pending_count) {
     const struct thread_pool *self = pool;
 
-    return jobs < self->threads_max * (campaign->plans_lazily ? 1 : JOBS_PER_THREAD);
+    return pending_count < self->threads_max * (campaign->plans_lazily ? 1 : RUNS_PER_THREAD);
 }
 
-static struct job *collect_job(void *pool) {
+static struct pending_run *collect_run(void *pool) {
     struct thread_pool *self = pool;
     if (self->outstanding == 0)
         return NULL;
 
     self->outstanding--;
-    return pop_job(self, &self->ended, &self->has_ended);
+    return pop_run(self, &self->ended, &self->has_ended);
 }
 
 const struct executor thread_executor = {
     .open = open_threads,
     .close = close_threads,
-    .add = add_job,
+    .add = add_run,
     .has_capacity = has_capacity,
-    .collect = collect_job,
+    .collect = collect_run,
 };

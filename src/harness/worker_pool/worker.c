@@ -63,19 +63,20 @@ static void show_wait(const char *description, bool is_urgent) {
     shared_page->is_urgent = is_urgent;
 }
 
-/* The child's copy of the job has the same address as the parent's, so its pointers are valid in
+/* The child's copy of the run has the same address as the parent's, so its pointers are valid in
  * both. */
-static void execute_job(struct job *job) {
-    job->run.spec.on_phase = set_phase;
-    job_execute(job);
+static void execute_run(struct pending_run *pending) {
+    pending->run.spec.on_phase = set_phase;
+    pending_run_execute(pending);
     (void)fflush(stdout);
 
-    shared_page->run = job->run;
-    memcpy(shared_page->private_data, job->private_data, job->campaign->private_data_bytes);
+    shared_page->run = pending->run;
+    memcpy(shared_page->private_data, pending->private_data, pending->campaign->private_data_bytes);
     shared_page->has_run = true;
 }
 
-[[noreturn]] static void worker_main(const struct worker *self, struct job *job, pid_t parent) {
+[[noreturn]] static void worker_main(const struct worker *self, struct pending_run *pending,
+                                     pid_t parent) {
 #ifdef __linux__
     (void)prctl(PR_SET_PDEATHSIG, (long)SIGKILL, 0L, 0L, 0L);
 #endif
@@ -89,13 +90,13 @@ static void execute_job(struct job *job) {
     waiting_redirect(show_wait);
     cpu_meter_expect_shared_cores();
 
-    /* If this fails, it fails again in the job, which reports the error. */
+    /* If this fails, it fails again in the run, which reports the error. */
     struct err_info info;
     launcher_disown(&programs_launcher);
     if (programs_open(&info) == ERR_NONE)
         shared_page->guard = programs_launcher.guard_pid;
 
-    execute_job(job);
+    execute_run(pending);
 
     programs_close();
     shared_page->guard = 0;
@@ -116,8 +117,8 @@ static FILE *open_memory_file(void) {
 #endif
 }
 
-enum err worker_start(struct worker *self, struct job *job, struct err_info *info) {
-    self->page_bytes = sizeof *self->page + job->campaign->private_data_bytes;
+enum err worker_start(struct worker *self, struct pending_run *pending, struct err_info *info) {
+    self->page_bytes = sizeof *self->page + pending->campaign->private_data_bytes;
     self->page = sys_shared_memory(self->page_bytes);
     if (self->page == NULL)
         return err_describe(info, ERR_NO_MEMORY, "out of memory for another run");
@@ -136,7 +137,7 @@ enum err worker_start(struct worker *self, struct job *job, struct err_info *inf
     if (pid < 0)
         return err_describe(info, ERR_NO_THREAD, "cannot start a process: %s", strerror(errno));
     if (pid == 0)
-        worker_main(self, job, parent);
+        worker_main(self, pending, parent);
 
     self->pid = pid;
     return ERR_NONE;
@@ -174,23 +175,23 @@ static void close_files(struct worker *self) {
 
 /* Reaps the child `pid` (0: none) if it has ended.  Returns true while it runs, but for at most
  * PROCESS_EXIT_TIMEOUT_S after the worker was killed or ended. */
-static bool must_wait_for(const struct worker *self, pid_t pid, int *status) {
+static bool reap_or_keep_waiting(const struct worker *self, pid_t pid, int *status) {
     if (pid == 0 || waitpid(pid, status, WNOHANG) != 0)
         return false;
     return self->kill_us == 0 || clock_now_us() < self->kill_us + PROCESS_EXIT_TIMEOUT_S * US_PER_S;
 }
 
-bool worker_has_ended(struct worker *self) {
+bool worker_reap(struct worker *self) {
     if (self->pid != 0 && self->kill_us != 0 && clock_now_us() >= self->kill_us)
         (void)kill(self->pid, SIGKILL);
-    if (must_wait_for(self, self->pid, &self->status))
+    if (reap_or_keep_waiting(self, self->pid, &self->status))
         return false;
 
     /* The guard of a dead worker is reparented to this process, and cleans up. */
     self->pid = 0;
     if (self->kill_us == 0)
         self->kill_us = clock_now_us();
-    if (must_wait_for(self, self->page->guard, NULL))
+    if (reap_or_keep_waiting(self, self->page->guard, NULL))
         return false;
 
     self->page->guard = 0;
@@ -230,15 +231,15 @@ void worker_describe_exit(const struct worker *self, struct text *out) {
         text_appendf(out, "its process was terminated by signal %d", WTERMSIG(self->status));
 }
 
-void worker_transfer_result(struct worker *self, struct job *job) {
-    job->stdout_text = self->text[WORKER_STDOUT];
-    job->stderr_text = self->text[WORKER_STDERR];
+void worker_transfer_result(struct worker *self, struct pending_run *pending) {
+    pending->stdout_text = self->text[WORKER_STDOUT];
+    pending->stderr_text = self->text[WORKER_STDERR];
     self->text[WORKER_STDOUT] = self->text[WORKER_STDERR] = NULL;
     if (self->page == NULL || !self->page->has_run)
         return;
 
-    job->has_result = true;
-    job->run = self->page->run;
-    memcpy(job->private_data, self->page->private_data, job->campaign->private_data_bytes);
+    pending->has_result = true;
+    pending->run = self->page->run;
+    memcpy(pending->private_data, self->page->private_data, pending->campaign->private_data_bytes);
     self->page->run.scratch = (struct scratch){};
 }

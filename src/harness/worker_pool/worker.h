@@ -1,4 +1,4 @@
-/* A worker: a forked process that executes one run of a campaign (a struct job). */
+/* A worker: a forked process that executes one run of a campaign (a struct pending_run). */
 #pragma once
 
 #include <stdint.h>
@@ -26,11 +26,12 @@ struct worker {
 
 /* Forks the worker.  Call worker_free() even after an error.  Errors: ERR_NO_MEMORY, ERR_NO_FD,
  * ERR_NO_THREAD. */
-enum err worker_start(struct worker *self, struct job *job, struct err_info *info);
+enum err worker_start(struct worker *self, struct pending_run *pending, struct err_info *info);
 /* Asks the worker to tear down its cluster and exit. */
 void worker_stop(struct worker *self);
-/* Returns true if the worker and all its child processes have exited.  Does not block. */
-bool worker_has_ended(struct worker *self);
+/* Reaps the worker and its child processes, without blocking.  Kills a worker that is overdue to
+ * stop.  Returns true once all have exited. */
+bool worker_reap(struct worker *self);
 /* Frees and zeroes a worker that is not running.  Removes the run's scratch files unless
  * worker_transfer_result() has transferred them. */
 void worker_free(struct worker *self);
@@ -46,6 +47,6 @@ bool worker_describe_wait(const struct worker *self, struct text *out);
 
 /* Describes how a worker exited without a result. */
 void worker_describe_exit(const struct worker *self, struct text *out);
-/* Transfers the worker's stdout and stderr to `job`.  If the run was completed, also transfers its
- * result. */
-void worker_transfer_result(struct worker *self, struct job *job);
+/* Transfers the worker's stdout and stderr to `pending`.  If the run was completed, also transfers
+ * its result. */
+void worker_transfer_result(struct worker *self, struct pending_run *pending);

@@ -1,6 +1,6 @@
-/* Runs each job in its own worker process.
+/* Executes each run in its own worker process.
  *
- * All jobs are in one list, in start order.  Each step of the pool collects one exited worker or
+ * All runs are in one list, in start order.  Each step of the pool collects one exited worker or
  * starts at most one.
  */
 #include "harness/worker_pool/worker_executor.h"
@@ -31,13 +31,13 @@
 #define DISK_FLOOR_BYTES (4 * MIB_BYTES)
 enum {
     CORES_PER_START = 2,  /* the nodes of a cluster load their programs at the same time */
-    JOBS_AHEAD_MAX = 512, /* each takes memory */
+    RUNS_AHEAD_MAX = 512, /* each takes memory */
     NAME_COLUMNS = 22,    /* in the progress display */
 };
 
 struct pool_entry {
     struct pool_entry *next;
-    struct job *job; /* borrowed; NULL once it is cancelled */
+    struct pending_run *pending; /* borrowed; NULL once it is cancelled */
     int priority;
     int64_t started_us; /* TIME_NEVER while it is queued */
     struct worker worker;
@@ -45,11 +45,11 @@ struct pool_entry {
 
 struct cluster_pool {
     struct pool_entry *entries; /* owned */
-    int jobs;                   /* --jobs, or 0 */
-    struct machine machine;     /* before the first job */
+    int max_parallel_runs;      /* --jobs, or 0 */
+    struct machine machine;     /* before the first run */
     int64_t next_memory_check_us;
     bool is_interrupted; /* by the campaign */
-    enum err err;        /* fatal error: no more jobs can run */
+    enum err err;        /* fatal error: no more runs can start */
     struct err_info info;
 };
 
@@ -60,7 +60,7 @@ static bool is_queued(const struct pool_entry *entry) {
 }
 
 static bool is_running(const struct pool_entry *entry) {
-    return !is_queued(entry) && entry->job != NULL;
+    return !is_queued(entry) && entry->pending != NULL;
 }
 
 static struct pool_entry *first_queued(const struct cluster_pool *self) {
@@ -70,7 +70,7 @@ static struct pool_entry *first_queued(const struct cluster_pool *self) {
     return entry;
 }
 
-/* Includes the workers of cancelled jobs, which are still stopping. */
+/* Includes the workers of cancelled runs, which are still stopping. */
 static int count_workers(const struct cluster_pool *self) {
     int count = 0;
     for (const struct pool_entry *entry = self->entries; entry != NULL; entry = entry->next)
@@ -92,7 +92,7 @@ static void remove_entry(struct cluster_pool *self, struct pool_entry *entry) {
 
 /* ---- progress ---- */
 
-static void warn_of_stuck_jobs(const struct cluster_pool *self) {
+static void warn_of_stuck_runs(const struct cluster_pool *self) {
     for (const struct pool_entry *entry = self->entries; entry != NULL; entry = entry->next) {
         struct text wait = text_local(WAITING_BYTES);
         if (is_running(entry) && worker_describe_wait(&entry->worker, &wait))
@@ -100,13 +100,13 @@ static void warn_of_stuck_jobs(const struct cluster_pool *self) {
     }
 }
 
-static void describe_job(const struct pool_entry *entry, struct text *out) {
+static void describe_run(const struct pool_entry *entry, struct text *out) {
     const char *phase = worker_phase(&entry->worker);
     struct text wait = text_local(WAITING_BYTES);
     (void)worker_describe_wait(&entry->worker, &wait);
 
-    text_appendf(out, "%s", entry->job->run.name);
-    text_append_spaces(out, NAME_COLUMNS - text_columns(entry->job->run.name));
+    text_appendf(out, "%s", entry->pending->run.name);
+    text_append_spaces(out, NAME_COLUMNS - text_columns(entry->pending->run.name));
     text_appendf(out, " %3lld s  %s", (long long)((clock_now_us() - entry->started_us) / US_PER_S),
                  phase != NULL ? phase : "starting");
     if (wait.length > 0)
@@ -114,11 +114,11 @@ static void describe_job(const struct pool_entry *entry, struct text *out) {
     text_append_char(out, '\n');
 }
 
-static void describe_jobs(void *pool, struct text *out) {
+static void describe_runs(void *pool, struct text *out) {
     const struct cluster_pool *self = pool;
     for (const struct pool_entry *entry = self->entries; entry != NULL; entry = entry->next) {
         if (is_running(entry))
-            describe_job(entry, out);
+            describe_run(entry, out);
     }
 }
 
@@ -128,44 +128,44 @@ static bool is_interrupted(const struct cluster_pool *self) {
     return self->is_interrupted || signals_pending() != 0;
 }
 
-/* Returns true while a running job's cluster may still be loading its programs.  After that, it
+/* Returns true while an active run's cluster may still be loading its programs.  After that, it
  * mostly waits for its timers until it is ready. */
 static bool is_loading(const struct pool_entry *entry) {
-    const struct resources cost = header_resource_usage(&entry->job->run.spec.header);
+    const struct resources cost = header_resource_usage(&entry->pending->run.spec.header);
     const int64_t burst_us =
         time_min(cost.millicores * START_EQUIVALENT_US / 1000, START_BURST_MAX_US);
     return worker_phase(&entry->worker) == NULL && clock_now_us() < entry->started_us + burst_us;
 }
 
-static bool can_start(const struct cluster_pool *self, const struct job *job) {
-    struct resources total = header_resource_usage(&job->run.spec.header);
+static bool can_start(const struct cluster_pool *self, const struct pending_run *pending) {
+    struct resources total = header_resource_usage(&pending->run.spec.header);
     int starting = 0;
 
     for (const struct pool_entry *entry = self->entries; entry != NULL; entry = entry->next) {
         if (!is_running(entry))
             continue;
 
-        resources_add(&total, header_resource_usage(&entry->job->run.spec.header), 1);
+        resources_add(&total, header_resource_usage(&entry->pending->run.spec.header), 1);
         starting += is_loading(entry);
     }
 
     if (starting * CORES_PER_START >= self->machine.quota_cores)
         return false;
-    if (self->jobs > 0)
-        return count_workers(self) < self->jobs;
+    if (self->max_parallel_runs > 0)
+        return count_workers(self) < self->max_parallel_runs;
     return count_workers(self) == 0 || machine_has_capacity(&self->machine, total);
 }
 
-/* If the fork fails, the job waits for the running workers. */
+/* If the fork fails, the run waits for the running workers. */
 static void start_entry(struct cluster_pool *self, struct pool_entry *entry) {
-    const enum err err = worker_start(&entry->worker, entry->job, &self->info);
+    const enum err err = worker_start(&entry->worker, entry->pending, &self->info);
     if (err != ERR_NONE) {
         worker_free(&entry->worker);
         self->err = count_workers(self) == 0 ? err : ERR_NONE;
         return;
     }
 
-    entry->job->run.has_worker = true;
+    entry->pending->run.has_worker = true;
     entry->started_us = clock_now_us();
 }
 
@@ -176,7 +176,7 @@ static void stop_workers(struct cluster_pool *self) {
         worker_stop(&entry->worker);
 }
 
-static bool is_out_of_memory(struct cluster_pool *self) {
+static bool poll_out_of_memory(struct cluster_pool *self) {
     const struct machine now = machine_read(programs_launcher.dir);
     self->next_memory_check_us = clock_now_us() + MEMORY_CHECK_INTERVAL_US;
     return now.free_memory_bytes < MEMORY_FLOOR_BYTES || now.oom_kills > self->machine.oom_kills;
@@ -196,7 +196,8 @@ static void check_resources(struct cluster_pool *self, bool has_result) {
             err_describe(&self->info, ERR_WRITE,
                          "the disk of %.*s is too full %s; set TMPDIR to use another directory",
                          (int)(strrchr(dir, '/') - dir), dir, amount);
-    else if ((has_result || clock_now_us() >= self->next_memory_check_us) && is_out_of_memory(self))
+    else if ((has_result || clock_now_us() >= self->next_memory_check_us) &&
+             poll_out_of_memory(self))
         self->err =
             err_describe(&self->info, ERR_NO_MEMORY, "there is not enough memory %s", amount);
 
@@ -204,44 +205,45 @@ static void check_resources(struct cluster_pool *self, bool has_result) {
         stop_workers(self);
 }
 
-/* Sets the job's result to the pool's error, or else to the death of its worker. */
+/* Sets the run's result to the pool's error, or else to the death of its worker. */
 static void set_error(const struct cluster_pool *self, const struct pool_entry *entry) {
-    struct job *job = entry->job;
-    job->has_result = true;
-    job->is_fatal = self->err != ERR_NONE;
+    struct pending_run *pending = entry->pending;
+    pending->has_result = true;
+    pending->is_fatal = self->err != ERR_NONE;
 
     struct err_info error_info;
     struct text message = err_info_begin(&error_info);
     text_appendf(&message, "the run was not %s: ", is_queued(entry) ? "started" : "finished");
-    if (job->is_fatal)
+    if (pending->is_fatal)
         text_append(&message, self->info.text);
     else
         worker_describe_exit(&entry->worker, &message);
 
-    run_result_from_error(job->is_fatal ? self->err : ERR_NO_THREAD, &error_info, &job->run.result);
+    run_result_from_error(pending->is_fatal ? self->err : ERR_NO_THREAD, &error_info,
+                          &pending->run.result);
 }
 
-/* Frees an entry without a live worker.  Returns its job, or NULL if that was cancelled. */
-static struct job *finish_entry(struct cluster_pool *self, struct pool_entry *entry) {
-    struct job *job = entry->job;
-    if (job != NULL && self->err == ERR_NONE)
-        worker_transfer_result(&entry->worker, job);
-    if (job != NULL && !job->has_result && !is_interrupted(self))
+/* Frees an entry without a live worker.  Returns its run, or NULL if that was cancelled. */
+static struct pending_run *finish_entry(struct cluster_pool *self, struct pool_entry *entry) {
+    struct pending_run *pending = entry->pending;
+    if (pending != NULL && self->err == ERR_NONE)
+        worker_transfer_result(&entry->worker, pending);
+    if (pending != NULL && !pending->has_result && !is_interrupted(self))
         set_error(self, entry);
 
     remove_entry(self, entry);
-    return job;
+    return pending;
 }
 
 /* ---- the executor ---- */
 
-static void interrupt_jobs(void *pool) {
+static void interrupt_runs(void *pool) {
     struct cluster_pool *self = pool;
     self->is_interrupted = true;
     stop_workers(self);
 }
 
-static struct job *collect_job(void *pool) {
+static struct pending_run *collect_run(void *pool) {
     struct cluster_pool *self = pool;
 
     /* After a signal, the workers have their own timeouts.  This process's grace period begins when
@@ -250,7 +252,7 @@ static struct job *collect_job(void *pool) {
         signals_restart_grace_period(count_workers(self) > 0);
 
     struct pool_entry *ended = self->entries;
-    while (ended != NULL && (is_queued(ended) || !worker_has_ended(&ended->worker)))
+    while (ended != NULL && (is_queued(ended) || !worker_reap(&ended->worker)))
         ended = ended->next;
     if (self->err == ERR_NONE)
         check_resources(self, ended != NULL);
@@ -260,10 +262,10 @@ static struct job *collect_job(void *pool) {
     struct pool_entry *queued = first_queued(self);
     if (queued != NULL && (self->err != ERR_NONE || is_interrupted(self)))
         return finish_entry(self, queued);
-    if (queued != NULL && can_start(self, queued->job))
+    if (queued != NULL && can_start(self, queued->pending))
         start_entry(self, queued);
 
-    warn_of_stuck_jobs(self);
+    warn_of_stuck_runs(self);
     (void)sys_poll(NULL, 0, POLL_INTERVAL_NS);
     return NULL;
 }
@@ -277,17 +279,17 @@ static enum err open_pool(const struct campaign_limits *limits, void **out, stru
     if (self == NULL)
         return err_describe(info, ERR_NO_MEMORY, "out of memory");
 
-    self->jobs = limits->max_parallel_runs;
+    self->max_parallel_runs = limits->max_parallel_runs;
     self->machine = machine_read(programs_launcher.dir);
     *out = self;
     return ERR_NONE;
 }
 
-/* The workers of cancelled jobs may still be taking their clusters down. */
+/* The workers of cancelled runs may still be taking their clusters down. */
 static void close_pool(void *pool) {
     struct cluster_pool *self = pool;
     while (self->entries != NULL) {
-        while (!worker_has_ended(&self->entries->worker)) {
+        while (!worker_reap(&self->entries->worker)) {
             signals_restart_grace_period(true);
             (void)sys_poll(NULL, 0, POLL_INTERVAL_NS);
         }
@@ -299,32 +301,33 @@ static void close_pool(void *pool) {
     free(self);
 }
 
-static enum err add_job(void *pool, struct job *job, struct err_info *info) {
+static enum err add_run(void *pool, struct pending_run *pending, struct err_info *info) {
     struct cluster_pool *self = pool;
     struct pool_entry *entry = malloc(sizeof *entry);
     if (entry == NULL)
         return err_describe(info, ERR_NO_MEMORY, "out of memory");
 
     struct pool_entry **link = &self->entries;
-    while (*link != NULL && (*link)->priority >= job->run.priority)
+    while (*link != NULL && (*link)->priority >= pending->run.priority)
         link = &(*link)->next;
 
-    *entry = (struct pool_entry){ *link, job, job->run.priority, .started_us = TIME_NEVER };
+    *entry = (struct pool_entry){ *link, pending, pending->run.priority, .started_us = TIME_NEVER };
     *link = entry;
     return ERR_NONE;
 }
 
-static bool has_capacity(void *pool, const struct campaign *campaign, int jobs) {
-    return jobs < JOBS_AHEAD_MAX && (!campaign->plans_lazily || first_queued(pool) == NULL);
+static bool has_capacity(void *pool, const struct campaign *campaign, int pending_count) {
+    return pending_count < RUNS_AHEAD_MAX &&
+           (!campaign->plans_lazily || first_queued(pool) == NULL);
 }
 
-static void cancel_job(void *pool, struct job *job) {
+static void cancel_run(void *pool, struct pending_run *pending) {
     struct cluster_pool *self = pool;
     struct pool_entry *entry = self->entries;
-    while (entry->job != job)
+    while (entry->pending != pending)
         entry = entry->next;
 
-    entry->job = NULL;
+    entry->pending = NULL;
     if (is_queued(entry))
         remove_entry(self, entry);
     else
@@ -357,10 +360,10 @@ const struct executor worker_executor = {
     .stagger_max_us = START_BURST_MAX_US,
     .open = open_pool,
     .close = close_pool,
-    .add = add_job,
+    .add = add_run,
     .has_capacity = has_capacity,
-    .collect = collect_job,
-    .cancel = cancel_job,
-    .interrupt = interrupt_jobs,
-    .describe_jobs = describe_jobs,
+    .collect = collect_run,
+    .cancel = cancel_run,
+    .interrupt = interrupt_runs,
+    .describe_runs = describe_runs,
 };

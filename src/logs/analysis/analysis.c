@@ -30,12 +30,12 @@ static enum err run_steps(struct analysis *self, const struct analysis_options *
     if (err != ERR_NONE)
         return err;
 
-    writers_find(self);
+    writers_assign(self);
     err = check_errors(self, info);
     if (err != ERR_NONE)
         return err;
 
-    nodes_find(self);
+    nodes_resolve_peers(self);
     clocks_merge(self);
     err = check_errors(self, info);
     if (err == ERR_NONE)
@@ -43,9 +43,9 @@ static enum err run_steps(struct analysis *self, const struct analysis_options *
     if (err != ERR_NONE)
         return err;
 
-    leadership_find(self);
-    changes_find(self);
-    problems_find(self);
+    leadership_collect(self);
+    changes_collect(self);
+    problems_collect(self);
     return check_errors(self, info);
 }
 

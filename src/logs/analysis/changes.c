@@ -56,7 +56,7 @@ static bool add_entry(struct analysis *self, struct active_changes *active_chang
     return list_add(&self->changes, (struct role_change){ entry, entry, entry->fact->occurrences });
 }
 
-void changes_find(struct analysis *analysis) {
+void changes_collect(struct analysis *analysis) {
     /* A node may run a server and a Sentinel. */
     struct active_changes by_process[LOG_NODES_MAX][2] = {};
     LIST_EACH (const struct log_entry, entry, &analysis->entries) {

@@ -3,5 +3,5 @@
 
 #include "logs/analysis/findings.h"
 
-/* Fills analysis->changes for the selected election.  Call after leadership_find(). */
-void changes_find(struct analysis *analysis);
+/* Fills analysis->changes for the selected election.  Call after leadership_collect(). */
+void changes_collect(struct analysis *analysis);

@@ -126,7 +126,7 @@ static const struct log_entry *find_send(const struct message_event *topic,
     return found;
 }
 
-static void find_bounds(struct aligner *self) {
+static void collect_bounds(struct aligner *self) {
     list_sort(&self->events, by_topic);
 
     const struct message_event *topic = self->events.data;
@@ -284,7 +284,7 @@ void clocks_merge(struct analysis *analysis) {
     self->analysis = analysis;
     assign_clocks(analysis);
     analysis->out_of_memory |= !collect_message_events(self);
-    find_bounds(self);
+    collect_bounds(self);
     align_all_clocks(self);
     free(self->events.data);
     free(self);

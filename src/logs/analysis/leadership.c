@@ -203,7 +203,7 @@ static void add_overlap(struct analysis *self, const struct leadership *old,
     self->out_of_memory |= !list_add(&self->overlaps, overlap);
 }
 
-static void find_overlaps(struct analysis *self) {
+static void collect_overlaps(struct analysis *self) {
     const struct leadership *latest[LOG_NODES_MAX] = { NULL };
     LIST_EACH (const struct leadership, leadership, &self->leaderships) {
         for (uint8_t node = 0; node < self->node_count; node++) {
@@ -215,7 +215,7 @@ static void find_overlaps(struct analysis *self) {
     }
 }
 
-void leadership_find(struct analysis *analysis) {
+void leadership_collect(struct analysis *analysis) {
     /* Each entry begins at most one leadership, so the list is never reallocated and pointers stay
      * valid. */
     if (!list_grow(&analysis->leaderships, analysis->entries.count)) {
@@ -230,5 +230,5 @@ void leadership_find(struct analysis *analysis) {
             handle_entry(&self, entry);
     }
 
-    find_overlaps(analysis);
+    collect_overlaps(analysis);
 }

@@ -5,4 +5,4 @@
 
 /* Fills analysis->leaderships and analysis->overlaps, and sets `ends_leadership` and `in_shutdown`
  * in the entries. */
-void leadership_find(struct analysis *analysis);
+void leadership_collect(struct analysis *analysis);

@@ -182,7 +182,7 @@ static void resolve_entries(struct resolver *self) {
     }
 }
 
-static void find_shared_names(const struct resolver *self) {
+static void mark_shared_names(const struct resolver *self) {
     struct log_node *nodes = self->analysis->nodes;
     for (const struct alias *a = self->aliases; a < self->aliases + self->alias_count; a++) {
         for (const struct alias *b = self->aliases; b < a; b++) {
@@ -195,10 +195,10 @@ static void find_shared_names(const struct resolver *self) {
     }
 }
 
-void nodes_find(struct analysis *analysis) {
+void nodes_resolve_peers(struct analysis *analysis) {
     struct resolver self = { .analysis = analysis };
     add_self_reported_names(&self);
     join_names(&self);
     resolve_entries(&self);
-    find_shared_names(&self);
+    mark_shared_names(&self);
 }

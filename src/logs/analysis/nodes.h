@@ -4,4 +4,4 @@
 #include "logs/analysis/findings.h"
 
 /* Sets `peer` in the entries and `shares_name_with` in the nodes. */
-void nodes_find(struct analysis *analysis);
+void nodes_resolve_peers(struct analysis *analysis);

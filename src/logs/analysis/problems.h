@@ -4,4 +4,4 @@
 #include "logs/analysis/findings.h"
 
 /* Fills analysis->problems, with a line count for each. */
-void problems_find(struct analysis *analysis);
+void problems_collect(struct analysis *analysis);

@@ -163,7 +163,7 @@ static bool add_self_name(const struct analysis *self, struct self_names *names,
 
 /* Marks the logs that mix several nodes.  Their lines are attributed only if they name their own
  * writer. */
-static void find_mixed_logs(struct analysis *self) {
+static void mark_mixed_logs(struct analysis *self) {
     struct self_names names = {};
     LIST_EACH (const struct log_entry, entry, &self->entries) {
         if (entry->node != LOG_NODE_NONE && !self->nodes[entry->node].is_mixed &&
@@ -229,8 +229,8 @@ static bool drop_duplicates(struct analysis *analysis) {
     return true;
 }
 
-void writers_find(struct analysis *analysis) {
+void writers_assign(struct analysis *analysis) {
     assign_nodes(analysis);
     analysis->out_of_memory |= !drop_duplicates(analysis);
-    find_mixed_logs(analysis);
+    mark_mixed_logs(analysis);
 }

@@ -6,4 +6,4 @@
 /* Adds a node for each file, directory, host or container that has lines of the selected system,
  * and sets `node` in the entries.  If the log files of a node overlap, drops the duplicate
  * lines. */
-void writers_find(struct analysis *analysis);
+void writers_assign(struct analysis *analysis);

@@ -91,7 +91,7 @@ static bool has_one_host(const struct log_input *self, const char *part) {
 
 /* Finds or adds the line's origin, the process that wrote it.  A line without timestamp and host
  * has the origin of the previous line.  Returns NULL if memory runs out. */
-static struct origin *origin_of(struct log_input *self, const struct log_line *line) {
+static struct origin *find_or_add_origin(struct log_input *self, const struct log_line *line) {
     struct slice part = line->file_label.length > 0 ? line->file_label : slice_of(self->tail_file);
     struct slice source = line->source;
     const size_t count = self->origins.count;
@@ -190,7 +190,7 @@ static bool process_line(struct log_input *self, struct log_line *line) {
     if (carry_lone_timestamp(self, line))
         return true;
 
-    struct origin *origin = origin_of(self, line);
+    struct origin *origin = find_or_add_origin(self, line);
     if (origin == NULL)
         return false;
 

@@ -105,7 +105,7 @@ enum err log_reader_check_has_logs(const struct log_reader *self, struct err_inf
 /* ---- names ----------------------------------------------------------------------------------- */
 
 /* Replaces each path by its stem (see stems.h).  Returns false if memory runs out. */
-static bool to_stems(struct log_reader *self, const char **paths, size_t count) {
+static bool replace_with_stems(struct log_reader *self, const char **paths, size_t count) {
     /* Add one, because malloc(0) may return NULL. */
     struct slice *stems = malloc((count + 1) * sizeof *stems);
     bool ok = stems != NULL;
@@ -143,7 +143,7 @@ static bool is_named_by_file(const struct log_input *input, const struct origin 
 
 /* Returns the name of each origin of `input`: the host or container in its lines, or else the file
  * named by grep or tail.  The caller frees the array.  Returns NULL if memory runs out. */
-static const char **sources_of(struct log_reader *self, const struct log_input *input) {
+static const char **make_sources(struct log_reader *self, const struct log_input *input) {
     const struct origin *origins = input->origins.data;
     const char **names = malloc((input->origins.count + 1) * sizeof *names);
     size_t parts = 0;
@@ -153,7 +153,7 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
             names[parts++] = origins[i].file_label;
     }
 
-    if (names == NULL || !to_stems(self, names, parts)) {
+    if (names == NULL || !replace_with_stems(self, names, parts)) {
         free(names);
         return NULL;
     }
@@ -329,7 +329,7 @@ static bool add_log(struct log_reader *self, const struct log_input *input, stru
 
 /* Returns an array with the stem of each input, or NULL for one that is not a log.  The caller
  * frees it.  Returns NULL if memory runs out. */
-static const char **stems_of(struct log_reader *self) {
+static const char **make_stems(struct log_reader *self) {
     const size_t inputs = self->inputs.count;
     const char **stems = calloc(2 * inputs + 1, sizeof *stems);
     if (stems == NULL)
@@ -344,7 +344,7 @@ static const char **stems_of(struct log_reader *self) {
             found[count++] = input->path;
     }
 
-    if (!to_stems(self, found, count)) {
+    if (!replace_with_stems(self, found, count)) {
         free(stems);
         return NULL;
     }
@@ -362,7 +362,7 @@ const struct facts *log_reader_finish(struct log_reader *self) {
     /* Release this memory for the analysis. */
     matcher_free_tables(self->matcher);
     order_rotated_files(self);
-    const char **stems = stems_of(self);
+    const char **stems = make_stems(self);
     bool ok = stems != NULL;
 
     for (size_t i = 0; ok && i < self->inputs.count; i++) {
@@ -377,7 +377,7 @@ const struct facts *log_reader_finish(struct log_reader *self) {
 
         const char *previous = i > 0 ? self->inputs.data[i - 1]->path : input->path;
         const bool follows_gap = stems_has_rotation_gap(previous, input->path);
-        const char **sources = sources_of(self, input);
+        const char **sources = make_sources(self, input);
         ok = sources != NULL;
 
         for (size_t a = 0; ok && a < input->origins.count; a++) {

@@ -324,8 +324,8 @@ int64_t pattern_captured_duration_us(const struct match *match) {
         double us;
     } units[] = { { PATTERN_NS, 1e-3 }, { PATTERN_MS, 1e3 }, { PATTERN_S, 1e6 } };
     double us = -1;
-    if (field[PATTERN_LONG].data != NULL)
-        (void)read_duration(field[PATTERN_LONG].data, &us);
+    if (field[PATTERN_DURATION].data != NULL)
+        (void)read_duration(field[PATTERN_DURATION].data, &us);
 
     for (size_t i = 0; i < COUNT_OF(units) && us < 0; i++) {
         if (field[units[i].field].data == NULL)

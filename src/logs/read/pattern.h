@@ -21,7 +21,7 @@
     X(TERM, "term", DIGITS)                                                                        \
     X(HEX, "hex", HEX)                                                                             \
     X(COUNT, "count", DIGITS)                                                                      \
-    X(LONG, "long", DURATION)                                                                      \
+    X(DURATION, "long", DURATION)                                                                  \
     X(NS, "ns", NUMBER)                                                                            \
     X(MS, "ms", NUMBER)                                                                            \
     X(S, "s", NUMBER)                                                                              \
@@ -37,7 +37,7 @@ enum pattern_field {
 
 #define PATTERN_HAS(symbol) (1u << PATTERN_##symbol)
 #define PATTERN_HAS_DURATION                                                                       \
-    (PATTERN_HAS(LONG) | PATTERN_HAS(NS) | PATTERN_HAS(MS) | PATTERN_HAS(S))
+    (PATTERN_HAS(DURATION) | PATTERN_HAS(NS) | PATTERN_HAS(MS) | PATTERN_HAS(S))
 
 enum {
     CHOICES_MAX = 8,

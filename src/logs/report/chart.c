@@ -28,7 +28,7 @@ static int64_t on_axis_us(const struct chart *self, const struct log_entry *entr
 }
 
 /* Returns the lane of a node, or -1 if all are taken. */
-static int lane_of(struct chart *self, uint8_t node) {
+static int find_or_add_lane(struct chart *self, uint8_t node) {
     struct names *names = &self->timeline->names;
     for (int lane = 0; lane < names->count; lane++) {
         if (self->nodes[lane] == node)
@@ -79,7 +79,7 @@ static void set_axis(struct chart *self) {
         time_max(formatter->time_range.to_us - formatter->time_range.from_us + 1, US_PER_S);
     clock->origin_us = log_format_local_us(formatter, formatter->time_range.from_us);
     clock->has_year = formatter->log->has_year;
-    clock->node = (uint8_t)lane_of(self, analysis->clocks[analysis->common_clock].node);
+    clock->node = (uint8_t)find_or_add_lane(self, analysis->clocks[analysis->common_clock].node);
 
     struct text zone = text_init(clock->zone.data, sizeof clock->zone.data);
     if (formatter->log->has_zone)
@@ -98,8 +98,8 @@ void chart_add(struct document *out, const struct log_formatter *formatter,
     set_axis(&self);
     LIST_EACH (const struct leadership, leadership, &analysis->leaderships)
         add_bar(&self,
-                (struct bar){ lane_of(&self, leadership->node), leadership->first, leadership->last,
-                              LANE_LEADER,
+                (struct bar){ find_or_add_lane(&self, leadership->node), leadership->first,
+                              leadership->last, LANE_LEADER,
                               leadership->term != FACT_NO_TERM ? leadership->term : TERM_NONE });
     LIST_EACH (const struct overlap, overlap, &analysis->overlaps)
         add_bar(&self, (struct bar){ TIMELINE_SPLIT_BRAIN, overlap->first,

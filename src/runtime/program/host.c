@@ -241,7 +241,7 @@ static void reply_error(struct host *self, uint8_t node, int64_t msg_id, int cod
     const struct frame frame = { .message.from = node,
                                  .to = node,
                                  .due_us =
-                                     self->sim.network.now_us + self->header.elect.timers.hop_us,
+                                     self->sim.network.now_us + self->header.cluster.timers.hop_us,
                                  .reordered = true,
                                  .body = &body };
     (void)transmit(&self->sim.network, &frame);
@@ -406,7 +406,8 @@ static void infer_from_delivery(struct host *self, const struct frame *frame) {
 /* Returns the leader that originated a message of the --set leader-sends type.  This is the sender,
  * `node`, unless the message names another node or is a relay.  A relay is sent within
  * RELAY_DELAY_MAX_US of being received, and at most once to each node. */
-static uint8_t find_origin(struct host *self, uint8_t node, const struct parsed_line *message) {
+static uint8_t attribute_message(struct host *self, uint8_t node,
+                                 const struct parsed_line *message) {
     struct relay_history *relay = &self->node[node].relay;
     if (message->leader != NODE_NONE)
         return message->leader;
@@ -444,7 +445,7 @@ static void send_message(struct host *self, uint8_t node, const struct parsed_li
         !term_is_newer(program->reported.term, parsed->term)) {
         /* A reply does not indicate a leader, even if it has that type. */
         if (text_equal(parsed->type, self->header.programs.leader_sends) && !parsed->is_reply)
-            leader = find_origin(self, node, parsed);
+            leader = attribute_message(self, node, parsed);
         if (leader != NODE_NONE || term_is_newer(parsed->term, program->reported.term))
             infer_state(self, node, parsed->term, leader);
     }
@@ -737,7 +738,7 @@ static void on_idle(struct network *network) {
         cuts_any(&network->cuts))
         return;
 
-    for (uint8_t node = 0; node < network->config.nodes; node++) {
+    for (uint8_t node = 0; node < network->config.node_count; node++) {
         const struct host_node *program = &self->node[node];
         if (!network_is_running(network, node) || !program->has_reported_state ||
             reported_state_is_leader(&program->reported))
@@ -870,14 +871,14 @@ void host_init(struct host *self, const struct trace_header *header, const char 
     /* The simulator (the first member) and the line (the last) are large, and need not be
      * cleared. */
     memset((char *)self + sizeof self->sim, 0, offsetof(struct host, line) - sizeof self->sim);
-    sim_init(&self->sim, &header->elect, header->seed);
+    sim_init(&self->sim, &header->cluster, header->seed);
     self->sim.network.kind = &program_nodes;
     self->sim.network.transport = transmit;
     self->header = *header;
     ENSURE(text_copy_exact(self->command, sizeof self->command, command));
     self->launcher = launcher;
 
-    for (uint8_t i = 0; i < header->elect.nodes; i++) {
+    for (uint8_t i = 0; i < header->cluster.node_count; i++) {
         struct host_node *node = &self->node[i];
         uint64_t seed = header->seed + (uint64_t)i * SEED_STRIDE;
         rng_init(&node->rng, rng_splitmix64(&seed));
@@ -893,12 +894,12 @@ void host_init(struct host *self, const struct trace_header *header, const char 
 
 void host_close(struct host *self, int64_t timeout_ns) {
     const int64_t until_ns = sys_real_ns() + timeout_ns;
-    for (uint8_t i = 0; i < self->header.elect.nodes; i++) { /* let them exit in parallel */
+    for (uint8_t i = 0; i < self->header.cluster.node_count; i++) { /* let them exit in parallel */
         sys_close(&self->node[i].process.stdin_fd);
         process_set_stopped(&self->node[i].process, false);
     }
 
-    for (uint8_t i = 0; i < self->header.elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->header.cluster.node_count; i++) {
         /* Kills immediately once the shared timeout has expired. */
         process_shut_down(&self->node[i].process, until_ns - sys_real_ns());
         process_close(&self->node[i].process);

@@ -428,7 +428,8 @@ enum err lockstep_open(const struct trace_header *header, const char *command,
     self->is_interactive = launcher->is_interactive;
 
     /* Start all programs before reading any response, so that they start in parallel. */
-    for (uint8_t node = 0; node < header->elect.nodes && begin_incarnation(self, node); node++)
+    for (uint8_t node = 0; node < header->cluster.node_count && begin_incarnation(self, node);
+         node++)
         continue;
     if (network->err == ERR_NONE) {
         sim_start(&self->host.sim, sink);
@@ -451,7 +452,7 @@ struct fault_tolerance lockstep_fault_tolerance(const struct sim *sim) {
 
 bool lockstep_has_memory(const struct sim *sim) {
     const struct host *host = (const struct host *)sim;
-    for (uint8_t node = 0; node < host->header.elect.nodes; node++) {
+    for (uint8_t node = 0; node < host->header.cluster.node_count; node++) {
         if (!host->node[node].has_memory)
             return false;
     }

@@ -65,7 +65,7 @@ void program_append_init(const struct trace_header *header, uint8_t node, const 
                          uint32_t incarnation, struct text *out) {
     text_appendf(out, "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"%s\",\"node_ids\":",
                  program_peer_name(header, node).data);
-    for (uint8_t i = 0; i < header->elect.nodes; i++)
+    for (uint8_t i = 0; i < header->cluster.node_count; i++)
         text_appendf(out, "%c\"%s\"", i == 0 ? '[' : ',',
                      program_peer_name(header, header->ring[i]).data);
     if (program_is_for_maelstrom(header)) {
@@ -85,7 +85,7 @@ static uint8_t read_node(const struct trace_header *header, const char *value) {
     if (json_type_of(value) != JSON_STRING)
         return NODE_NONE;
 
-    for (uint8_t node = 0; node < header->elect.nodes; node++) {
+    for (uint8_t node = 0; node < header->cluster.node_count; node++) {
         if (json_string_equals(value, program_peer_name(header, node).data))
             return node;
     }
@@ -216,7 +216,7 @@ static struct excerpt excerpt(const char *from, size_t length) {
 }
 
 static void append_all_names(const struct trace_header *header, struct text *out) {
-    for (uint8_t node = 0; node < header->elect.nodes; node++)
+    for (uint8_t node = 0; node < header->cluster.node_count; node++)
         text_appendf(out, "%s%s", node > 0 ? ", " : "", program_peer_name(header, node).data);
 }
 
@@ -443,7 +443,7 @@ static void describe_unknown_receiver(const struct trace_header *header, const c
     if (text_closest_match(name, (const char *const[]){ "ringleader" }, 1) != NULL)
         text_append(error, "did you mean `ringleader`? ");
 
-    for (uint8_t node = 0; node < header->elect.nodes; node++) {
+    for (uint8_t node = 0; node < header->cluster.node_count; node++) {
         if (strcasecmp(name, program_peer_name(header, node).data) == 0)
             text_appendf(error, "did you mean `%s`? ", program_peer_name(header, node).data);
     }

@@ -230,9 +230,9 @@ static void add_reference(struct process_pool *self, struct transcript *transcri
 
 /* ---- probes and audits ---- */
 
-/* Returns whether a process reproduces a transcript.  If not, the process is closed. */
-static bool reproduces(struct process_pool *self, struct process *process,
-                       const struct transcript *transcript, int64_t timeout_ns) {
+/* Returns whether a process replay_or_close a transcript.  If not, the process is closed. */
+static bool replay_or_close(struct process_pool *self, struct process *process,
+                            const struct transcript *transcript, int64_t timeout_ns) {
     const enum replay_result result = transcript_replay(transcript, process, timeout_ns);
     if (process_has_files(process))
         stop_reuse(self, BLOCKER_FILES);
@@ -256,7 +256,7 @@ static bool passes_probe(struct process_pool *self, struct process *process) {
     }
 
     pthread_mutex_unlock(&self->lock);
-    return transcript == NULL || reproduces(self, process, transcript, RESPONSE_TIMEOUT_NS);
+    return transcript == NULL || replay_or_close(self, process, transcript, RESPONSE_TIMEOUT_NS);
 }
 
 static void audit(const struct pool_run *run, struct transcript *transcript) {
@@ -264,7 +264,7 @@ static void audit(const struct pool_run *run, struct transcript *transcript) {
                                   { .last_run = run->number } };
     struct err_info info;
     if (process_start(&fresh.process, run->host->launcher, run->host->command, &info) != ERR_NONE ||
-        !reproduces(run->pool, &fresh.process, transcript, RESPONSE_INIT_TIMEOUT_NS))
+        !replay_or_close(run->pool, &fresh.process, transcript, RESPONSE_INIT_TIMEOUT_NS))
         return;
 
     add_reference(run->pool, transcript);
@@ -329,7 +329,8 @@ struct pool_run *pool_join(struct process_pool *pool, struct host *host) {
     if (pool == NULL || pool->has_stopped)
         return NULL;
 
-    struct pool_run *self = calloc(1, sizeof *self + host->header.elect.nodes * sizeof *self->node);
+    struct pool_run *self =
+        calloc(1, sizeof *self + host->header.cluster.node_count * sizeof *self->node);
     if (self == NULL)
         return NULL;
 
@@ -434,7 +435,7 @@ void pool_release(struct pool_run *self, uint8_t node) {
 }
 
 void pool_leave(struct pool_run *self) {
-    for (uint8_t node = 0; self != NULL && node < self->host->header.elect.nodes; node++)
+    for (uint8_t node = 0; self != NULL && node < self->host->header.cluster.node_count; node++)
         pool_release(self, node);
     free(self);
 }

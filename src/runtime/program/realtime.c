@@ -94,7 +94,7 @@ static bool has_own_clock(const struct realtime *self, uint8_t id, int64_t now_n
 }
 
 static struct node_set nodes_with_own_clock(struct network *network, struct node_set among) {
-    for (uint8_t id = 0; id < network->config.nodes; id++) {
+    for (uint8_t id = 0; id < network->config.node_count; id++) {
         if (!has_own_clock(realtime_of(network), id, sys_now_ns()))
             among = set_without(among, id);
     }
@@ -106,7 +106,7 @@ static struct node_set nodes_with_own_clock(struct network *network, struct node
 static void update_stopped(struct network *network) {
     struct realtime *self = realtime_of(network);
     const bool paused = self->base.has_started && self->base.clock.paused;
-    for (uint8_t id = 0; id < network->config.nodes; id++) {
+    for (uint8_t id = 0; id < network->config.node_count; id++) {
         process_set_stopped(&self->host.node[id].process,
                             network->node[id].paused ||
                                 (paused && has_own_clock(self, id, sys_now_ns())));
@@ -133,13 +133,13 @@ static void check_init(struct realtime *self, uint8_t id, int64_t now_ns) {
         return;
     if (process->is_stopped)
         node->startup = (struct silence){ .from_ns = now_ns };
-    /* Nearly all programs respond sooner, and silence_is_too_long() reads all of /proc. */
+    /* Nearly all programs respond sooner, and silence_check_timeout() reads all of /proc. */
     if (now_ns - node->startup.from_ns < RESPONSE_TIMEOUT_NS)
         return;
 
     if (!self->started && node->early_lines.line_count == 0)
         response_notify_slow_init(self->host.launcher);
-    if (silence_is_too_long(&node->startup, process, RESPONSE_INIT_TIMEOUT_NS))
+    if (silence_check_timeout(&node->startup, process, RESPONSE_INIT_TIMEOUT_NS))
         node->status = RESPONSE_NO_INIT_OK;
 }
 
@@ -169,8 +169,8 @@ static void check_silence(struct realtime *self, uint8_t id) {
         node->silence.from_ns = 0;
     } else if (node->silence.from_ns == 0) {
         node->silence = (struct silence){ .from_ns = sys_now_ns() };
-    } else if (silence_is_too_long(&node->silence, &program->process,
-                                   program->uses_wake ? RESPONSE_TIMEOUT_NS : STDIN_TIMEOUT_NS)) {
+    } else if (silence_check_timeout(&node->silence, &program->process,
+                                     program->uses_wake ? RESPONSE_TIMEOUT_NS : STDIN_TIMEOUT_NS)) {
         node->status = program->uses_wake ? RESPONSE_TIMED_OUT : RESPONSE_STDIN_UNREAD;
     }
 }
@@ -253,7 +253,7 @@ static void read_early(struct realtime *self, uint8_t id) {
 }
 
 static bool all_ready(const struct realtime *self) {
-    for (uint8_t id = 0; id < self->host.header.elect.nodes; id++) {
+    for (uint8_t id = 0; id < self->host.header.cluster.node_count; id++) {
         if (!self->node[id].ready && !has_failed(&self->node[id]))
             return false;
     }
@@ -319,7 +319,7 @@ static bool read_next_line(struct realtime *self, uint8_t id) {
 static void read_available_lines(struct realtime *self) {
     for (bool any = true; any;) {
         any = false;
-        for (uint8_t id = 0; id < self->host.header.elect.nodes; id++)
+        for (uint8_t id = 0; id < self->host.header.cluster.node_count; id++)
             any |= read_next_line(self, id);
     }
 }
@@ -353,7 +353,7 @@ static int64_t plan_wait(struct realtime *self, struct task *task) {
     if (wait_ns < 0 || wait_ns > TICK_NS)
         wait_ns = TICK_NS;
 
-    for (uint8_t id = 0; id < self->host.header.elect.nodes; id++) {
+    for (uint8_t id = 0; id < self->host.header.cluster.node_count; id++) {
         struct process *process = &self->host.node[id].process;
         if (self->started ? may_read(self, id) : !self->node[id].ready)
             task_watch(task, process->stdout_fd, POLLIN);
@@ -386,7 +386,7 @@ static int64_t housekeeping_step(struct task *task) {
     if (checks)
         self->checked_ns = now_ns;
 
-    for (uint8_t id = 0; id < base->network->config.nodes; id++) {
+    for (uint8_t id = 0; id < base->network->config.node_count; id++) {
         if (refills)
             refill_credit(self, id);
         if (!self->started)
@@ -436,7 +436,7 @@ static bool begin(struct network *network) {
     if (!cluster_begin_step(&self->base))
         return true; /* cluster_next_event() reports the error */
 
-    for (uint8_t id = 0; id < network->config.nodes; id++) {
+    for (uint8_t id = 0; id < network->config.node_count; id++) {
         if (has_failed(&self->node[id]) && check_failed_start(self, id)) {
             cluster_end_step(&self->base);
             return true;
@@ -445,7 +445,7 @@ static bool begin(struct network *network) {
 
     self->started = all_ready(self);
 
-    for (uint8_t id = 0; id < network->config.nodes && self->started; id++) {
+    for (uint8_t id = 0; id < network->config.node_count && self->started; id++) {
         self->node[id].ready_ns = sys_now_ns();
         network_start(network, id);
     }
@@ -516,7 +516,7 @@ static void revive(struct realtime *self, uint8_t id) {
 static void kill_or_revive(struct network *network, const struct command *command) {
     if (command_kills(command->kind) && !command->mid_response)
         kill_nodes(realtime_of(network), command->nodes);
-    for (uint8_t id = 0; id < network->config.nodes && network->err == ERR_NONE; id++) {
+    for (uint8_t id = 0; id < network->config.node_count && network->err == ERR_NONE; id++) {
         if (command->kind == COMMAND_REVIVE && set_has(command->nodes, id))
             revive(realtime_of(network), id);
     }
@@ -547,7 +547,7 @@ enum err realtime_open(const struct trace_header *header, const char *command,
 
     /* cluster_close() undoes any part of this: it calls close_programs() and frees *self. */
     enum err err = cluster_init(&self->base, &self->host.sim.network, info);
-    for (uint8_t id = 0; id < header->elect.nodes && err == ERR_NONE; id++)
+    for (uint8_t id = 0; id < header->cluster.node_count && err == ERR_NONE; id++)
         err = init_program(self, id, info);
     if (err == ERR_NONE)
         err = task_start(&self->base.housekeeper, housekeeping_step, "the programs", info);

@@ -58,7 +58,8 @@ void response_free(struct response *self) {
     *self = (struct response){ .line_count = 0 };
 }
 
-bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns) {
+bool silence_check_timeout(struct silence *self, const struct process *process,
+                           int64_t timeout_ns) {
     const int64_t before_ns = self->last_cpu_ns, waited_ns = sys_now_ns() - self->from_ns;
     const bool is_running = process_is_busy(process, &self->last_cpu_ns);
     if (self->first_cpu_ns == 0)
@@ -87,7 +88,7 @@ bool response_is_cancelled(const struct process *process) {
 static enum response_status read_lines(struct response *self, struct process *process,
                                        int64_t wait_ns, int *skipped) {
     /* Only the kind of a line matters here, which can be parsed without node names. */
-    static const struct trace_header no_nodes = { .elect.nodes = 0 };
+    static const struct trace_header no_nodes = { .cluster.node_count = 0 };
     const int64_t until_ns = sys_real_ns() + wait_ns;
     for (;;) {
         const char *line;

@@ -10,7 +10,7 @@
 #include "core/base/reader.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/timers.h"
 #include "core/scenario/setting.h"
 #include "core/describe/view.h"
@@ -108,7 +108,7 @@ static const struct subject *drop_not_inherited(const struct trace_header *first
 
 bool comparison_make_header(const struct trace_header *first, struct settings *overrides,
                             struct trace_header *out, struct err_info *info) {
-    const struct elect_config *elect = &first->elect;
+    const struct cluster_config *cluster = &first->cluster;
 
     /* A setting such as `quorum none` implies the built-in election. */
     if (first->subject->speaks_node_protocol &&
@@ -122,11 +122,11 @@ bool comparison_make_header(const struct trace_header *first, struct settings *o
                             first->subject->runs_in_real_time
                                 ? "a real system has only one engine"
                                 : "the comparison cluster is always simulated");
-    if (settings_have(overrides, SETTING_NODES) && overrides->nodes < elect->nodes)
+    if (settings_have(overrides, SETTING_NODES) && overrides->nodes < cluster->node_count)
         return err_describe(
             info, false,
             "the comparison cluster must include the nodes A to %s, because commands apply to both",
-            node_name((uint8_t)(elect->nodes - 1)));
+            node_name((uint8_t)(cluster->node_count - 1)));
 
     /* Use the first run's timers, so that nothing else differs.  If they are invalid for the new
      * hop time or node count, derive all but the heartbeat.  If that fails too, derive all. */
@@ -251,7 +251,7 @@ static void remap(const struct comparison *self, const struct state *second, uin
         return;
 
     /* Exchanging the two must leave every link as it is, in both directions. */
-    for (uint8_t i = 0; i < second->elect.nodes; i++) {
+    for (uint8_t i = 0; i < second->cluster.node_count; i++) {
         uint8_t swapped = i == old ? counterpart : i;
         if (i == counterpart)
             swapped = old;
@@ -277,7 +277,7 @@ struct node_map comparison_node_map(const struct comparison *self, const struct 
     const uint8_t leader = state_leader(first, now_us),
                   second_leader = state_leader(second, second_us);
 
-    for (uint8_t i = 0; i < second->elect.nodes; i++)
+    for (uint8_t i = 0; i < second->cluster.node_count; i++)
         remap(self, second, i, i, &node_map);
     if (leader != NODE_NONE && second_leader != NODE_NONE &&
         !state_is_leader(second, node_map.counterpart[leader], second_us))

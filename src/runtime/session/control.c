@@ -93,7 +93,7 @@ static void write_cluster(const struct control *self, int64_t now_us, struct wri
     writer_bool(out, "started", state_is_ready(state));
     writer_string(out, "leader", leader != NODE_NONE ? node_name(leader) : NULL);
     writer_begin(out, "nodes", '[');
-    for (uint8_t node = 0; node < state->elect.nodes; node++)
+    for (uint8_t node = 0; node < state->cluster.node_count; node++)
         write_node(self, node, now_us, out);
     writer_end(out);
 }

@@ -33,7 +33,8 @@ static void enqueue(struct event_sink *sink, const struct event *event) {
             err_describe(&self->info, ERR_NO_MEMORY, "out of memory for the simulator's events");
 }
 
-static bool has_failed(struct engine *self) {
+/* Returns true if the engine has an error, its own or the network's. */
+static bool adopt_network_error(struct engine *self) {
     if (self->err == ERR_NONE && self->network->err != ERR_NONE) {
         self->err = self->network->err;
         self->info = self->network->info;
@@ -59,7 +60,7 @@ static enum engine_status step_sim(struct engine *self, int64_t until_us) {
         return ENGINE_IDLE;
     if (self->paced)
         sim_notify_idle(self->sim, &self->sink); /* lets a viewer see why the cluster is idle */
-    if (!has_failed(self) && sim_step(self->sim, to_us, &self->sink))
+    if (!adopt_network_error(self) && sim_step(self->sim, to_us, &self->sink))
         return ENGINE_EVENT;
 
     return to_us >= until_us ? ENGINE_TIME : ENGINE_IDLE;
@@ -72,7 +73,7 @@ static enum engine_status next_from_sim(struct engine *self, int64_t until_us,
     for (;;) {
         if (buffer_pop_event(&self->queue, until_us, out))
             return ENGINE_EVENT;
-        if (has_failed(self))
+        if (adopt_network_error(self))
             return ENGINE_FAILED;
         if (self->stopped)
             return ENGINE_END;
@@ -98,7 +99,7 @@ static enum engine_status next_from_sim(struct engine *self, int64_t until_us,
 }
 
 bool engine_stream_step(struct engine *self, int64_t before_us, struct event_sink *sink) {
-    if (buffer_bytes(&self->queue) > 0 || self->stopped || has_failed(self) ||
+    if (buffer_bytes(&self->queue) > 0 || self->stopped || adopt_network_error(self) ||
         before_us <= self->network->now_us || before_us == TIME_NEVER)
         return false;
 
@@ -200,7 +201,7 @@ static enum engine_status next_from_cluster(struct engine *self, int64_t until_u
                                             enum engine_wait wait, struct event *out) {
     for (;; wait = ENGINE_POLL) {
         const enum engine_status status = cluster_next_event(self->cluster, until_us, out);
-        if (status == ENGINE_END && has_failed(self))
+        if (status == ENGINE_END && adopt_network_error(self))
             return ENGINE_FAILED;
         if (status != ENGINE_IDLE)
             return status;
@@ -277,7 +278,7 @@ void engine_stop(struct engine *self, enum engine_ending ending) {
         return;
 
     self->stopped = true;
-    if (self->sim != NULL && ending == ENGINE_FINISHED && !has_failed(self))
+    if (self->sim != NULL && ending == ENGINE_FINISHED && !adopt_network_error(self))
         sim_notify_idle(self->sim, &self->sink);
     if (self->cluster == NULL)
         return;

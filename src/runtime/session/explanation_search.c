@@ -69,7 +69,7 @@ size_t explanation_find_event(const struct history *history, size_t from, size_t
         [EXPLANATION_FILTER_NOTABLE] = HISTORY_NOTABLE,
         [EXPLANATION_FILTER_ALL] = HISTORY_NOTABLE | HISTORY_ROUTINE,
     };
-    const enum quorum_policy policy = history_newest_view(history)->header.elect.policy;
+    const enum quorum_policy policy = history_newest_view(history)->header.cluster.policy;
 
     /* history_find() excludes `at` backward but includes it forward, so step past the last
      * match. */
@@ -93,7 +93,7 @@ size_t explanation_find_last_change(const struct history *history, size_t end, u
     /* Following nobody or oneself is often part of another change at the same instant, such as a
      * new role.  That change is more informative, so prefer it. */
     struct event event;
-    const enum quorum_policy policy = history_newest_view(history)->header.elect.policy;
+    const enum quorum_policy policy = history_newest_view(history)->header.cluster.policy;
     size_t follow = end;
     int64_t follow_us = 0;
 

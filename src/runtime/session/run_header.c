@@ -154,12 +154,12 @@ static bool accepts_options(const struct subject *subject, const char *command,
 static bool accepts_recover(const struct trace_header *run, const struct settings *settings,
                             struct err_info *info) {
     if (!settings_have(settings, SETTING_RECOVER) || !run->subject->has_known_rules ||
-        (run->elect.policy != QUORUM_NONE &&
-         timers_first_violation(&run->elect.timers) == INEQUALITY_COUNT))
+        (run->cluster.policy != QUORUM_NONE &&
+         timers_first_violation(&run->cluster.timers) == INEQUALITY_COUNT))
         return true;
 
     return err_describe(info, false, "--recover cannot be checked with %s; try --max-downtime",
-                        run->elect.policy == QUORUM_NONE ? "--quorum none" : "unsafe timers");
+                        run->cluster.policy == QUORUM_NONE ? "--quorum none" : "unsafe timers");
 }
 
 bool run_header_check_limits(const struct settings *limits, const struct trace_header *run,
@@ -264,10 +264,10 @@ static void fill_header(const struct run_draft *draft, const struct subject *sub
     for (uint8_t i = 0; i < all->nodes; i++)
         out->ring[i] = all->ring.count > 0 ? all->ring.node[i] : i;
 
-    elect_set_ring(&out->elect, out->ring, all->nodes);
-    out->elect.policy = all->quorum;
-    out->elect.broken_rules = all->broken_rules;
-    out->elect.timers = timers_derive(all->nodes, all->quorum, &all->timers);
+    elect_set_ring(&out->cluster, out->ring, all->nodes);
+    out->cluster.policy = all->quorum;
+    out->cluster.broken_rules = all->broken_rules;
+    out->cluster.timers = timers_derive(all->nodes, all->quorum, &all->timers);
 }
 
 static void check_run(const struct run_draft *draft, const struct trace_header *run) {
@@ -290,7 +290,7 @@ static void check_run(const struct run_draft *draft, const struct trace_header *
     if (subject->has_known_rules) {
         if (scenario != NULL)
             warn_about_drift(scenario, subject, draft->settings.timers.drift_ppm, diagnostics);
-        check_timers(&run->elect.timers, &draft->settings, diagnostics);
+        check_timers(&run->cluster.timers, &draft->settings, diagnostics);
 
         struct err_info info;
         if (!accepts_recover(run, &draft->settings, &info))

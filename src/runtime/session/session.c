@@ -323,8 +323,9 @@ static void submit_subject_command(struct session *self, const struct command_in
 static void submit_last_commands(struct session *self) {
     const struct state *state = &self->monitor.state;
     const struct pending_work unfinished = session_pending_work(self);
-    const struct node_set members = set_minus(
-        set_all(state->elect.nodes), condition_nodes_in_expected_role(&self->runner.watch, state));
+    const struct node_set members =
+        set_minus(set_all(state->cluster.node_count),
+                  condition_nodes_in_expected_role(&self->runner.watch, state));
 
     if (unfinished.member_check != NULL && !self->skips_member_check && !self->has_timed_out &&
         !set_is_empty(members))

@@ -22,7 +22,7 @@ static enum err simulate(const struct trace_header *header, struct event_sink *s
     if (*out == NULL)
         return err_describe(info, ERR_NO_MEMORY, "out of memory for the simulator");
 
-    sim_init(*out, &header->elect, header->seed);
+    sim_init(*out, &header->cluster, header->seed);
     sim_start(*out, sink);
     return ERR_NONE;
 }

@@ -59,7 +59,8 @@ static enum engine_status next_record(struct trace_source *self, struct trace_li
 static enum err read_header(struct trace_source *self, struct err_info *info) {
     struct trace_line record;
     enum err err = ERR_NONE;
-    self->header.elect.nodes = NODES_MAX; /* until the header is read, any node name is valid */
+    self->header.cluster.node_count =
+        NODES_MAX; /* until the header is read, any node name is valid */
     if (next_record(self, &record, &err, info) != ENGINE_EVENT) {
         if (err != ERR_NONE)
             return err;

@@ -226,7 +226,7 @@ static struct node_set nodes_with_own_clock(const struct cluster *self, struct n
 bool cluster_has_own_clocks(struct cluster *self) {
     lock(self);
     const struct node_set own_clock_nodes =
-        nodes_with_own_clock(self, set_all(self->network->config.nodes));
+        nodes_with_own_clock(self, set_all(self->network->config.node_count));
     unlock(self);
     return !set_is_empty(own_clock_nodes);
 }

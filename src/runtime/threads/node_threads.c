@@ -170,7 +170,7 @@ static int64_t housekeeper_step(struct task *task) {
 
     int64_t next_us =
         time_min(membership_next_change_us(&network->membership), network_next_write_us(network));
-    for (uint8_t node = 0; node < network->config.nodes; node++) {
+    for (uint8_t node = 0; node < network->config.node_count; node++) {
         struct channel *channel = &self->channel[node];
         if (network->node[node].alive)
             continue;
@@ -232,7 +232,7 @@ static void end_node(struct threads *self, uint8_t node) {
  * because it waits for threads.  Errors are stored in network->err. */
 static void kill_or_revive(struct network *network, const struct command *command) {
     struct threads *self = threads_of(network);
-    for (uint8_t node = 0; node < network->config.nodes && network->err == ERR_NONE; node++) {
+    for (uint8_t node = 0; node < network->config.node_count && network->err == ERR_NONE; node++) {
         /* Only the owner's thread, which is this one, starts and joins tasks.  Killing a node that
          * is down, or reviving one that is up, does nothing. */
         const bool running = self->base.node_tasks[node].running;
@@ -270,13 +270,13 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
     self->kind.handle_command = on_command;
     self->kind.kill_or_revive = kill_or_revive;
     self->kind.close = close_pipes;
-    network_init(&self->network, &header->elect);
+    network_init(&self->network, &header->cluster);
     self->network.kind = &self->kind;
     self->network.rng = &self->rng;
     self->network.transport = send_frame;
 
     enum err err = cluster_init(&self->base, &self->network, info);
-    for (uint8_t node = 0; node < header->elect.nodes && err == ERR_NONE; node++) {
+    for (uint8_t node = 0; node < header->cluster.node_count && err == ERR_NONE; node++) {
         if (sys_pipe(self->channel[node].pipe))
             err = start_node(self, node, info);
         else

@@ -255,7 +255,7 @@ static bool track_timerfd(struct clock_calls *self, struct clock_timer timer, bo
 
 /* Sets *out if the deadline of a starting call is a wall-clock time.  For timers, this must be
  * queried from the kernel.  On error, returns false and sets errno. */
-static bool has_wall_deadline(struct clock_calls *self, const struct clock_task *task,
+static bool classify_deadline(struct clock_calls *self, const struct clock_task *task,
                               enum call_kind kind, int timer, bool *out) {
     *out = true;
     if (kind == SETS_TIMERFD)
@@ -333,7 +333,7 @@ static bool convert_deadline(struct clock_calls *self, struct clock_task *task,
         return errno == EFAULT;
     if (!is_deadline(*deadline))
         return true;
-    if (!has_wall_deadline(self, task, call->kind, (int)registers->rdi, &is_wall))
+    if (!classify_deadline(self, task, call->kind, (int)registers->rdi, &is_wall))
         return false;
     if (!is_wall)
         return true;

@@ -174,7 +174,8 @@ static bool is_on_volume(const struct intercepted_call *self, const char *link) 
     return strstr(path + strlen(self->dir), self->volume) != NULL;
 }
 
-static bool is_on_disk(struct intercepted_call *self, const char *path) {
+/* Returns true if `path` exists on the disk.  May set is_access_denied. */
+static bool locate_on_disk(struct intercepted_call *self, const char *path) {
     char link[64];
     const int fd = open(path, O_PATH | O_CLOEXEC);
     if (fd < 0) {
@@ -259,7 +260,7 @@ static bool write_needs_space(struct intercepted_call *self, const char *path) {
     struct stat file;
     uint64_t position;
     long flags;
-    if (!is_on_disk(self, path) || stat(path, &file) != 0 || !S_ISREG(file.st_mode) ||
+    if (!locate_on_disk(self, path) || stat(path, &file) != 0 || !S_ISREG(file.st_mode) ||
         !full_disk_read_descriptor(self->call->pid, (int)argument(self, entry->fd), &position,
                                    &flags) ||
         (flags & O_ACCMODE) == O_RDONLY)
@@ -280,7 +281,7 @@ static bool write_needs_space(struct intercepted_call *self, const char *path) {
 /* ---- new files, and free space ---- */
 
 /* Returns true if `path` would be a new entry on the disk.  Strips its last component. */
-static bool is_new_on_disk(struct intercepted_call *self, char *path) {
+static bool locate_new_on_disk(struct intercepted_call *self, char *path) {
     struct stat existing;
     size_t length = strlen(path);
     if (lstat(path, &existing) == 0 || errno != ENOENT)
@@ -292,7 +293,7 @@ static bool is_new_on_disk(struct intercepted_call *self, char *path) {
     char *slash = strrchr(path, '/');
     *slash = '\0';
     self->new_name = slash + 1;
-    return is_on_disk(self, path);
+    return locate_on_disk(self, path);
 }
 
 static bool open_needs_space(struct intercepted_call *self, char *path) {
@@ -301,14 +302,14 @@ static bool open_needs_space(struct intercepted_call *self, char *path) {
         return false;
 
     if ((flags & OPEN_UNNAMED) != 0)
-        return is_on_disk(self, path);
-    return (flags & O_CREAT) != 0 && is_new_on_disk(self, path);
+        return locate_on_disk(self, path);
+    return (flags & O_CREAT) != 0 && locate_new_on_disk(self, path);
 }
 
 /* Emulates statfs() with no free blocks, if `path` is on the disk. */
 static bool emulate_statfs(struct intercepted_call *self, const char *path) {
     struct statfs space;
-    if (!is_on_disk(self, path) || statfs(path, &space) != 0)
+    if (!locate_on_disk(self, path) || statfs(path, &space) != 0)
         return false;
 
     space.f_bfree = 0;
@@ -322,7 +323,7 @@ static enum full_disk_decision decide(struct intercepted_call *self, char *path)
     case QUERIES_SPACE:
         return emulate_statfs(self, path) ? FULL_DISK_EMULATED : FULL_DISK_CONTINUE;
     case CREATES:
-        return is_new_on_disk(self, path) ? FULL_DISK_ENOSPC : FULL_DISK_CONTINUE;
+        return locate_new_on_disk(self, path) ? FULL_DISK_ENOSPC : FULL_DISK_CONTINUE;
     case OPENS:
     case OPENS_HOW:
         return open_needs_space(self, path) ? FULL_DISK_ENOSPC : FULL_DISK_CONTINUE;

@@ -54,7 +54,7 @@ void virtual_network_init(struct virtual_network *self, struct host *host,
     self->addresses = addresses;
     self->host = host;
     self->impacts = impacts;
-    self->node_count = host->header.elect.nodes;
+    self->node_count = host->header.cluster.node_count;
     self->connections.inject_frame = inject_reset;
     external_client_init(&self->external, self->node_count);
     for (uint8_t id = 0; id < SANDBOXES_MAX; id++)
@@ -98,9 +98,10 @@ int virtual_network_socket(const struct virtual_network *self, uint8_t id) {
 
 /* ---- frames ---- */
 
-/* Applies the `block` rules to a frame.  No rejection is sent back over a cut link. */
-static bool passes_firewall(struct virtual_network *self, uint8_t from, uint8_t to,
-                            struct ethernet_frame frame) {
+/* Applies the `block` rules to a frame, and returns true if it passes.  No rejection is sent back
+ * over a cut link. */
+static bool apply_firewall(struct virtual_network *self, uint8_t from, uint8_t to,
+                           struct ethernet_frame frame) {
     const struct network *network = &self->host->sim.network;
     const enum firewall_verdict verdict = firewall_filter(&self->firewall, from, to, frame);
     if (verdict != FIREWALL_ACCEPT && network->node[to].alive)
@@ -195,7 +196,7 @@ bool virtual_network_forward(struct virtual_network *self, uint8_t from,
     for (uint8_t to = 0; to < self->node_count; to++) {
         const bool are_separated = set_has(separated, from) && set_has(separated, to);
         if (to != from && !are_separated && sandbox_frame_is_for(frame.data, to) &&
-            passes_firewall(self, from, to, frame))
+            apply_firewall(self, from, to, frame))
             send_on_link(self, from, to, frame);
     }
 

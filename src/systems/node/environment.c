@@ -134,7 +134,7 @@ static void append_instance_variables(const struct trace_header *header,
         set_minus(header_system_nodes(header), header->programs.kinds.declared[KIND_PROXY]);
     append_patterns(setup, out);
 
-    environment_append(out, MEMBER_USER_JOBS_VARIABLE, MEMBER_USER_INSTANCE);
+    environment_append(out, MEMBER_USER_VERBS_VARIABLE, MEMBER_USER_INSTANCE);
 
     environment_append(out, MEMBER_ENTRY_VARIABLE, node_name(entry_node));
     environment_append(out, MEMBER_STORE_PORTS_VARIABLE, config->ports);
@@ -160,14 +160,14 @@ static void append_run_variables(const struct trace_header *header, const char *
     environment_append(out, "PYTHONUNBUFFERED", "1");
     environment_append(out, "no_proxy", "*");
     environment_append(out, "NO_PROXY", "*");
-    environment_append(out, MEMBER_NODES_VARIABLE, text_temp("%u", header->elect.nodes));
+    environment_append(out, MEMBER_NODES_VARIABLE, text_temp("%u", header->cluster.node_count));
 }
 
-static void append_user_jobs(const struct system_config *config, struct text *out) {
-    text_append(out, MEMBER_USER_JOBS_VARIABLE "=");
-    for (int i = 0; i < JOB_COUNT; i++) {
-        if (config->is_user_command[i] || (i == JOB_START && config->is_user_adapter))
-            text_appendf(out, "%s ", member_job_variables[i]);
+static void append_user_verbs(const struct system_config *config, struct text *out) {
+    text_append(out, MEMBER_USER_VERBS_VARIABLE "=");
+    for (int i = 0; i < MEMBER_VERB_COUNT; i++) {
+        if (config->is_user_command[i] || (i == MEMBER_VERB_START && config->is_user_adapter))
+            text_appendf(out, "%s ", member_verb_variables[i]);
     }
 
     text_append_char(out, '\0');
@@ -227,7 +227,7 @@ void environment_append_for_node(const struct trace_header *header,
     append_run_variables(header, shared_dir, out);
 
     if (header->subject == &subject_service && !set_has(store, node)) {
-        environment_append(out, member_job_variables[JOB_START], header->programs.command);
+        environment_append(out, member_verb_variables[MEMBER_VERB_START], header->programs.command);
         append_instance_variables(header, config, set_first(store), shared_dir, out);
         return;
     }
@@ -241,7 +241,7 @@ void environment_append_for_node(const struct trace_header *header,
     const struct declared_kinds *kinds = &header->programs.kinds;
     environment_append(out, "KIND", kind_names[kinds_of_node(kinds, node)]);
     append_hosts(out, "MEMBERS", header, set_minus(group, kinds_non_members(kinds)));
-    append_user_jobs(config, out);
+    append_user_verbs(config, out);
     append_adapter_variables(header, config, node, out);
     environment_append(out, MEMBER_IS_ENTRY_VARIABLE,
                        header_has_app_host(header) || set_has(store, node) ? "yes" : "");
@@ -252,9 +252,9 @@ void environment_append_for_node(const struct trace_header *header,
     environment_append(out, MEMBER_SERVER_VARIABLE, setup->component[COMPONENT_SERVER]);
 
     const bool has_client = set_has(header_client_nodes(header), node);
-    for (int i = 0; i < JOB_FRESH_CLIENT; i++) {
-        if (has_client || i < JOB_WRITE)
-            append_command(out, member_job_variables[i], config->command[i],
+    for (int i = 0; i < MEMBER_VERB_FRESH_CLIENT; i++) {
+        if (has_client || i < MEMBER_VERB_WRITE)
+            append_command(out, member_verb_variables[i], config->command[i],
                            config->is_user_command[i] ? "" : node_options.data);
     }
 }
@@ -262,7 +262,7 @@ void environment_append_for_node(const struct trace_header *header,
 void environment_append_for_external_client(const struct trace_header *header,
                                             const struct system_config *config,
                                             const char *shared_dir, struct text *out) {
-    const struct node_set all = set_all(header->elect.nodes);
+    const struct node_set all = set_all(header->cluster.node_count);
     environment_append(out, MEMBER_SELF_VARIABLE, EXTERNAL_CLIENT_NAME);
     environment_append(out, "NODE", EXTERNAL_CLIENT_NAME);
     environment_append(out, "IP", node_address(SANDBOX_EXTERNAL, 0).data);
@@ -272,14 +272,17 @@ void environment_append_for_external_client(const struct trace_header *header,
                  set_minus(all, kinds_non_members(&header->programs.kinds)));
     append_run_variables(header, shared_dir, out);
 
-    append_user_jobs(config, out);
+    append_user_verbs(config, out);
     append_adapter_variables(header, config, set_first(all), out);
-    if (!config->is_user_command[JOB_WRITE])
-        environment_append(out, member_job_variables[JOB_AGENT], config->command[JOB_AGENT]);
-    environment_append(out, member_job_variables[JOB_WRITE], config->command[JOB_WRITE]);
-    environment_append(out, member_job_variables[JOB_LOOKUP], config->command[JOB_LOOKUP]);
-    environment_append(out, member_job_variables[JOB_FRESH_CLIENT],
-                       config->command[JOB_FRESH_CLIENT]);
+    if (!config->is_user_command[MEMBER_VERB_WRITE])
+        environment_append(out, member_verb_variables[MEMBER_VERB_AGENT],
+                           config->command[MEMBER_VERB_AGENT]);
+    environment_append(out, member_verb_variables[MEMBER_VERB_WRITE],
+                       config->command[MEMBER_VERB_WRITE]);
+    environment_append(out, member_verb_variables[MEMBER_VERB_LOOKUP],
+                       config->command[MEMBER_VERB_LOOKUP]);
+    environment_append(out, member_verb_variables[MEMBER_VERB_FRESH_CLIENT],
+                       config->command[MEMBER_VERB_FRESH_CLIENT]);
 }
 
 /* The variable is set even if the list is empty, so that it is not inherited. */

@@ -40,7 +40,7 @@ static bool parse_request(const struct host *host, const char *arguments,
     const struct network *network = &host->sim.network;
     struct reader in;
     int64_t delay_ms = 0;
-    reader_init(&in, arguments, strlen(arguments), network->config.nodes);
+    reader_init(&in, arguments, strlen(arguments), network->config.node_count);
 
     out->action = 0;
     while (out->action < FENCE_ACTION_COUNT && !reader_word(&in, fence_action_names[out->action]))

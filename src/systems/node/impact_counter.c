@@ -32,7 +32,7 @@ bool impact_counter_handle_line(struct impact_counter *self, uint8_t node, const
 
 bool impact_counter_emit(struct impact_counter *self, struct network *network) {
     bool any_pending = false;
-    for (int i = 0; self->has_pending && i < network->config.nodes * IMPACT_COUNT; i++) {
+    for (int i = 0; self->has_pending && i < network->config.node_count * IMPACT_COUNT; i++) {
         const uint8_t node = (uint8_t)(i / IMPACT_COUNT), impact = (uint8_t)(i % IMPACT_COUNT);
         struct impact_tally *tally = &self->tally[node][impact];
         any_pending |= tally->count > 0;

@@ -50,7 +50,7 @@ static uint8_t find_peer(const struct host *host, uint8_t writer, const struct l
         return named;
 
     struct node_set mentioned = SET_EMPTY;
-    for (uint8_t node = 0; node < host->header.elect.nodes; node++) {
+    for (uint8_t node = 0; node < host->header.cluster.node_count; node++) {
         if (node != writer && has_address(match->text, node))
             mentioned = set_with(mentioned, node);
     }
@@ -174,14 +174,14 @@ enum err log_follower_open(struct log_follower *self, struct log_scanner *scanne
 }
 
 void log_follower_poll(struct log_follower *self) {
-    const uint8_t nodes = self->scanner->host->header.elect.nodes;
+    const uint8_t nodes = self->scanner->host->header.cluster.node_count;
     if (self->pending_next == self->pending_count)
         self->pending_next = self->pending_count = 0;
 
     /* Servers create their logs as they start, so once a second is often enough. */
     const bool ends_second = now_us(self) >= self->flush_us;
     if (ends_second)
-        log_scanner_find_files(self->scanner);
+        log_scanner_add_new_files(self->scanner);
 
     self->first_node = (uint8_t)((self->first_node + 1) % nodes);
     for (uint8_t i = 0; i < nodes; i++) {

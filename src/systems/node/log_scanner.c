@@ -45,9 +45,9 @@ static void add_log(struct node_logs *logs, const char *path) {
         memcpy(logs->log[logs->count++].path, path, strlen(path) + 1);
 }
 
-void log_scanner_find_files(struct log_scanner *self) {
+void log_scanner_add_new_files(struct log_scanner *self) {
     const struct trace_header *header = &self->host->header;
-    for (uint8_t node = 0; node < header->elect.nodes; node++) {
+    for (uint8_t node = 0; node < header->cluster.node_count; node++) {
         if (self->node[node].count > 0)
             continue;
 
@@ -60,13 +60,13 @@ void log_scanner_find_files(struct log_scanner *self) {
     const char *dir = system_setup(header)->log_dir;
     DIR *entries = dir[0] != '\0' ? opendir(dir) : NULL;
     if (entries == NULL) {
-        for (uint8_t node = 0; dir[0] != '\0' && node < header->elect.nodes; node++)
+        for (uint8_t node = 0; dir[0] != '\0' && node < header->cluster.node_count; node++)
             self->node[node].is_incomplete = true;
         return;
     }
 
     for (const struct dirent *entry; (entry = readdir(entries)) != NULL;) {
-        for (uint8_t node = 0; node < header->elect.nodes; node++) {
+        for (uint8_t node = 0; node < header->cluster.node_count; node++) {
             if (fnmatch(text_temp("%s.*.log", header_node_name(header, node).data), entry->d_name,
                         0) != 0)
                 continue;
@@ -82,8 +82,8 @@ void log_scanner_find_files(struct log_scanner *self) {
 
 static void record_offsets(struct log_scanner *self, bool is_start) {
     self->may_resume = false;
-    log_scanner_find_files(self);
-    for (uint8_t node = 0; node < self->host->header.elect.nodes; node++) {
+    log_scanner_add_new_files(self);
+    for (uint8_t node = 0; node < self->host->header.cluster.node_count; node++) {
         for (int i = 0; i < self->node[node].count; i++) {
             struct scanned_log *log = &self->node[node].log[i];
             struct stat status;
@@ -220,7 +220,7 @@ static void emit_result(struct log_scanner *self, enum search_result result, uin
 static void scan_all_nodes(struct log_scanner *self, int64_t now_us) {
     uint8_t incomplete_node = NODE_NONE;
     bool has_more = false;
-    log_scanner_find_files(self);
+    log_scanner_add_new_files(self);
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (!set_has(self->search.nodes, node))

@@ -42,7 +42,7 @@ struct log_scanner {
 };
 
 /* Adds the log files created since the last call.  A node's first file is its own output. */
-void log_scanner_find_files(struct log_scanner *self);
+void log_scanner_add_new_files(struct log_scanner *self);
 /* Call when the cluster has finished starting.  Searches ignore everything logged before. */
 void log_scanner_handle_cluster_start(struct log_scanner *self);
 /* Call with each command, before it takes effect. */

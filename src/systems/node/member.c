@@ -2,33 +2,35 @@
  * its own Linux namespaces.
  *
  * This process is PID 1 there, so kill(-1) reaches only the sandbox.  It reads requests from
- * ringleader on stdin and writes reports to stdout.  Times are real time.  It runs these jobs,
+ * ringleader on stdin and writes reports to stdout.  Times are real time.  It runs these verbs,
  * which are shell commands:
  *
- *     job           purpose                       request   reports
- *     JOB_START     the service itself
- *     JOB_AGENT     runs a class's verbs (agent.h)
- *     JOB_STATE     prints the member's state               state, state-fails
- *     JOB_SETTINGS  prints the server's settings  settings  settings line, done or failed
- *     JOB_WRITE     writes the given numbers      write     wrote, client-error, client-silent
- *     JOB_READ      reads all numbers back        read      found, read
- *     JOB_LOOKUP    looks up single numbers       lookup    looked-up
- *     JOB_REPLICA   reads this member's replica   replica   replica-line, -done, -fails
+ *     verb           purpose                       request   reports
+ *     MEMBER_VERB_START     the service itself
+ *     MEMBER_VERB_AGENT     runs a class's verbs (agent.h)
+ *     MEMBER_VERB_STATE     prints the member's state               state, state-fails
+ *     MEMBER_VERB_SETTINGS  prints the server's settings  settings  settings line, done or failed
+ *     MEMBER_VERB_WRITE     writes the given numbers      write     wrote, client-error,
+ * client-silent MEMBER_VERB_READ      reads all numbers back        read      found, read
+ *     MEMBER_VERB_LOOKUP    looks up single numbers       lookup    looked-up
+ *     MEMBER_VERB_REPLICA   reads this member's replica   replica   replica-line, -done, -fails
  *
- * Beside the external client, the request `fresh-client` starts JOB_FRESH_CLIENT, a second instance
- * of JOB_WRITE for one number.  If it is acknowledged, the report is `fresh-client-served`.
+ * Beside the external client, the request `fresh-client` starts MEMBER_VERB_FRESH_CLIENT, a second
+ * instance of MEMBER_VERB_WRITE for one number.  If it is acknowledged, the report is
+ * `fresh-client-served`.
  *
  * Other requests are freeze, thaw, shutdown, disk and clock.  Other reports are client-exits, note,
- * warning and error.  The external client has only JOB_AGENT, JOB_WRITE and JOB_LOOKUP.
+ * warning and error.  The external client has only MEMBER_VERB_AGENT, MEMBER_VERB_WRITE and
+ * MEMBER_VERB_LOOKUP.
  *
- * An instance of the user's service has only JOB_START, which starts on the request `begin` and is
- * restarted whenever it exits.  Its output is read here (instance_output.h), and `blocked` and
- * `unblocked` report whether it is blocked on its store.  The output of a user-defined system is
- * read the same way if it has work patterns.
+ * An instance of the user's service has only MEMBER_VERB_START, which starts on the request `begin`
+ * and is restarted whenever it exits.  Its output is read here (instance_output.h), and `blocked`
+ * and `unblocked` report whether it is blocked on its store.  The output of a user-defined system
+ * is read the same way if it has work patterns.
  *
- * The application's sandbox has no jobs.  It runs the application's processes (app_processes.h) and
- * optionally requests (requests.h).  It also reports `blocked` and `unblocked`, and `intermediary
- * NAME` if it finds a connection pooler.  Without --app it only holds its namespaces.
+ * The application's sandbox has no verbs.  It runs the application's processes (app_processes.h)
+ * and optionally requests (requests.h).  It also reports `blocked` and `unblocked`, and
+ * `intermediary NAME` if it finds a connection pooler.  Without --app it only holds its namespaces.
  * The request `leader` gives the address for published ports (forwarder.h), or has no argument.
  */
 #include "systems/node/member.h"
@@ -75,9 +77,10 @@
 #include "systems/workload/patterns.h"
 #include "systems/workload/requests.h"
 
-const char *const member_job_verbs[JOB_COUNT] = { "start", "agent",  "state",   "settings", "write",
-                                                  "read",  "lookup", "replica", "write" };
-const char *const member_job_variables[JOB_COUNT] = {
+const char *const member_verb_names[MEMBER_VERB_COUNT] = { "start",    "agent",   "state",
+                                                           "settings", "write",   "read",
+                                                           "lookup",   "replica", "write" };
+const char *const member_verb_variables[MEMBER_VERB_COUNT] = {
     "RINGLEADER_START",    "RINGLEADER_AGENT",   "RINGLEADER_STATE",
     "RINGLEADER_SETTINGS", "RINGLEADER_WRITE",   "RINGLEADER_READ",
     "RINGLEADER_LOOKUP",   "RINGLEADER_REPLICA", "RINGLEADER_FRESH_CLIENT"
@@ -97,15 +100,15 @@ const char *const member_pattern_variables[] = { "RINGLEADER_WORKS", "RINGLEADER
 #include <sys/ioctl.h>
 
 #define TICK_US (50 * US_PER_MS)
-#define JOB_RESTART_DELAY_US                                                                       \
+#define VERB_RESTART_DELAY_US                                                                      \
     (200 * US_PER_MS)                      /* delay before restarting a state command or a client */
 #define STATE_EXPIRY_US (3 * US_PER_S)     /* after this much silence the state is `unknown` */
 #define SILENCE_TIMEOUT_US (15 * US_PER_S) /* after this much silence a state command is killed */
 
-struct job {
+struct verb_process {
     char *command; /* NULL: none */
     pid_t pid;     /* also its process group; 0: not running */
-    /* Not 0 while the job is inside the agent, whose `pid` it then has. */
+    /* Not 0 while the verb is inside the agent, whose `pid` it then has. */
     uint64_t request_id;
     bool has_exited; /* with `status`; its output may still be unread */
     int status;
@@ -120,7 +123,7 @@ struct job {
 
 struct member_process {
     struct process ringleader; /* our stdin; only its pipe and buffer */
-    struct job jobs[JOB_COUNT];
+    struct verb_process verbs[MEMBER_VERB_COUNT];
     struct disk disk;
     bool intercepts_disk; /* for disk faults, and to time the lines of `output` */
     struct member_clock clock;
@@ -131,13 +134,14 @@ struct member_process {
     int64_t next_state_report_us;
     bool is_paused, is_stopping, is_write_pending;
     bool is_lookup_pending;
-    bool has_supervisor; /* JOB_START runs the supervisor instead of the service (supervisor.h) */
+    bool has_supervisor; /* MEMBER_VERB_START runs the supervisor instead of the service
+                            (supervisor.h) */
     struct supervisor_commands supervised;
-    bool is_user_job[JOB_COUNT]; /* its command is not the adapter's */
-    bool locks_cwd;              /* only the user's jobs may write to the current directory */
-    uint64_t request_count;      /* sent to the agent */
+    bool is_user_verb[MEMBER_VERB_COUNT]; /* its command is not the adapter's */
+    bool locks_cwd;         /* only the user's verbs may write to the current directory */
+    uint64_t request_count; /* sent to the agent */
 
-    bool reads_output; /* the output of JOB_START is read through `output` */
+    bool reads_output; /* the output of MEMBER_VERB_START is read through `output` */
 
     /* Only for a service instance. */
     bool is_instance, is_app;
@@ -152,11 +156,11 @@ struct member_process {
     struct forwarder forwarder;
 };
 
-/* Poll slots: each job's stdout (the slot of JOB_START holds the disk listener), each job's stderr,
- * our stdin, and the output of an instance. */
+/* Poll slots: each verb's stdout (the slot of MEMBER_VERB_START holds the disk listener), each
+ * verb's stderr, our stdin, and the output of an instance. */
 enum {
-    WATCH_ERRORS = JOB_COUNT,
-    WATCH_STDIN = WATCH_ERRORS + JOB_COUNT,
+    WATCH_ERRORS = MEMBER_VERB_COUNT,
+    WATCH_STDIN = WATCH_ERRORS + MEMBER_VERB_COUNT,
     WATCH_OUTPUT,
     WATCH_COUNT = WATCH_OUTPUT + INSTANCE_STREAMS
 };
@@ -167,36 +171,36 @@ static void write_unexpected_line(int fd, const char *prefix, const char *line) 
     sandbox_io_write_line(fd, prefix, shown.data);
 }
 
-/* ---- jobs ------------------------------------------------------------------------------- */
+/* ---- verbs ------------------------------------------------------------------------------- */
 
-/* Returns true for a job that runs continuously and replies to each number that it is sent. */
-static bool is_client(enum member_job kind) {
-    return kind == JOB_WRITE || kind == JOB_LOOKUP;
+/* Returns true for a verb that runs continuously and replies to each number that it is sent. */
+static bool is_client(enum member_verb kind) {
+    return kind == MEMBER_VERB_WRITE || kind == MEMBER_VERB_LOOKUP;
 }
 
-/* Returns true if the job's stderr passes through us, so that we can report why it fails. */
-static bool captures_stderr(enum member_job kind) {
-    return kind != JOB_START && kind != JOB_READ;
+/* Returns true if the verb's stderr passes through us, so that we can report why it fails. */
+static bool captures_stderr(enum member_verb kind) {
+    return kind != MEMBER_VERB_START && kind != MEMBER_VERB_READ;
 }
 
-/* Returns true for a job that runs once for each request.  The others run all the time. */
-static bool is_query(enum member_job kind) {
-    return kind == JOB_SETTINGS || kind == JOB_READ || kind == JOB_REPLICA ||
-           kind == JOB_FRESH_CLIENT;
+/* Returns true for a verb that runs once for each request.  The others run all the time. */
+static bool is_query(enum member_verb kind) {
+    return kind == MEMBER_VERB_SETTINGS || kind == MEMBER_VERB_READ ||
+           kind == MEMBER_VERB_REPLICA || kind == MEMBER_VERB_FRESH_CLIENT;
 }
 
-/* Creates the pipe for a job's stdin, or a socket where a descriptor must pass through it. */
-static bool open_stdin(enum member_job kind, int ends[2]) {
-    if (kind != JOB_START && kind != JOB_AGENT)
+/* Creates the pipe for a verb's stdin, or a socket where a descriptor must pass through it. */
+static bool open_stdin(enum member_verb kind, int ends[2]) {
+    if (kind != MEMBER_VERB_START && kind != MEMBER_VERB_AGENT)
         return pipe2(ends, O_CLOEXEC) == 0;
 
-    const int type = kind == JOB_AGENT ? SOCK_SEQPACKET : SOCK_STREAM;
+    const int type = kind == MEMBER_VERB_AGENT ? SOCK_SEQPACKET : SOCK_STREAM;
     return socketpair(AF_UNIX, type | SOCK_CLOEXEC, 0, ends) == 0;
 }
 
-/* Runs a job's command in a shell, in its own process group.  Returns its pid. */
-static pid_t spawn_job(struct member_process *self, enum member_job kind, int in, int out,
-                       int errors) {
+/* Runs a verb's command in a shell, in its own process group.  Returns its pid. */
+static pid_t spawn_verb(struct member_process *self, enum member_verb kind, int in, int out,
+                        int errors) {
     const pid_t pid = fork();
     if (pid < 0)
         sandbox_io_fail("cannot start a process: ", strerror(errno));
@@ -204,11 +208,11 @@ static pid_t spawn_job(struct member_process *self, enum member_job kind, int in
         return pid;
 
     (void)setsid();
-    if (self->is_user_job[kind] && self->locks_cwd)
+    if (self->is_user_verb[kind] && self->locks_cwd)
         mounts_make_cwd_writable_for_process();
 
     /* The service sends us its disk listener.  All its output goes to its log. */
-    if (kind == JOB_START) {
+    if (kind == MEMBER_VERB_START) {
         (void)sandbox_send_fd(in, self->intercepts_disk ? disk_intercept() : -1);
         if (self->has_supervisor && dup2(in, STDIN_FILENO) >= 0)
             supervisor_main(self->supervised);
@@ -217,34 +221,36 @@ static pid_t spawn_job(struct member_process *self, enum member_job kind, int in
         errors = self->reads_output ? self->output.slave_fds[1] : STDERR_FILENO;
     }
 
-    sandbox_io_exec_shell(self->jobs[kind].command, NULL, in, out, errors);
+    sandbox_io_exec_shell(self->verbs[kind].command, NULL, in, out, errors);
 }
 
-/* Starts a job with pipes for stdin and stdout.  A verb of a class is passed to the agent, unless
- * that is down.  Stdin stays open only for jobs that get requests.  On failure the member exits. */
-static void start_job(struct member_process *self, enum member_job kind) {
-    struct job *job = &self->jobs[kind];
-    const struct job *agent = &self->jobs[JOB_AGENT];
+/* Starts a verb with pipes for stdin and stdout.  A verb of a class is passed to the agent, unless
+ * that is down.  Stdin stays open only for verbs that get requests.  On failure the member
+ * exits. */
+static void start_verb(struct member_process *self, enum member_verb kind) {
+    struct verb_process *verb = &self->verbs[kind];
+    const struct verb_process *agent = &self->verbs[MEMBER_VERB_AGENT];
     int in[2], out[2], errors[2] = { -1, STDERR_FILENO };
     if (!open_stdin(kind, in) || pipe2(out, O_CLOEXEC) != 0 ||
         (captures_stderr(kind) && pipe2(errors, O_CLOEXEC) != 0))
         sandbox_io_fail("cannot create a pipe: ", strerror(errno));
 
-    *job = (struct job){ job->command, .since_us = self->now_us,
-                         .io = { .stdin_fd = in[1], .stdout_fd = out[0] },
-                         .errors = { .stdin_fd = -1, .stdout_fd = errors[0] } };
-    if (kind > JOB_AGENT && !self->is_user_job[kind] && agent->pid != 0 && !agent->has_exited &&
-        agent_request(agent->io.stdin_fd, ++self->request_count, member_job_verbs[kind],
+    *verb = (struct verb_process){ verb->command, .since_us = self->now_us,
+                                   .io = { .stdin_fd = in[1], .stdout_fd = out[0] },
+                                   .errors = { .stdin_fd = -1, .stdout_fd = errors[0] } };
+    if (kind > MEMBER_VERB_AGENT && !self->is_user_verb[kind] && agent->pid != 0 &&
+        !agent->has_exited &&
+        agent_request(agent->io.stdin_fd, ++self->request_count, member_verb_names[kind],
                       (int[]){ in[0], out[1], errors[1] })) {
-        job->request_id = self->request_count;
-        job->pid = agent->pid;
+        verb->request_id = self->request_count;
+        verb->pid = agent->pid;
     } else {
-        job->pid = spawn_job(self, kind, in[0], out[1], errors[1]);
+        verb->pid = spawn_verb(self, kind, in[0], out[1], errors[1]);
     }
 
     close(in[0]);
     close(out[1]);
-    if (kind == JOB_START)
+    if (kind == MEMBER_VERB_START)
         self->disk.listener_fd = sandbox_receive_fd(in[1]);
     (void)fcntl(in[1], F_SETFL, O_NONBLOCK);
     (void)fcntl(out[0], F_SETFL, O_NONBLOCK);
@@ -253,58 +259,59 @@ static void start_job(struct member_process *self, enum member_job kind) {
         (void)fcntl(errors[0], F_SETFL, O_NONBLOCK);
     }
 
-    if (!is_client(kind) && kind != JOB_AGENT && kind != JOB_FRESH_CLIENT &&
-        !(kind == JOB_START && self->has_supervisor))
-        sys_close(&job->io.stdin_fd);
+    if (!is_client(kind) && kind != MEMBER_VERB_AGENT && kind != MEMBER_VERB_FRESH_CLIENT &&
+        !(kind == MEMBER_VERB_START && self->has_supervisor))
+        sys_close(&verb->io.stdin_fd);
 }
 
-static void log_error_line(struct job *job, const char *line, size_t length) {
+static void log_error_line(struct verb_process *verb, const char *line, size_t length) {
     struct text redacted = text_local(16384);
     char end = '\n';
     (void)!writev(STDERR_FILENO,
                   (struct iovec[]){ { (void *)(uintptr_t)line, length }, { &end, 1 } }, 2);
 
     redact_append(&redacted, line, length);
-    stderr_tail_add(&job->stderr_tail, redacted.data, redacted.length);
+    stderr_tail_add(&verb->stderr_tail, redacted.data, redacted.length);
 }
 
-struct job_error {
+struct verb_error {
     char text[200];
 };
 
-static struct job_error last_error(const struct job *job) {
-    struct job_error result;
+static struct verb_error last_error(const struct verb_process *verb) {
+    struct verb_error result;
     struct text text = text_init(result.text, sizeof result.text);
-    stderr_tail_describe(&job->stderr_tail, &text);
+    stderr_tail_describe(&verb->stderr_tail, &text);
     return result;
 }
 
-/* Copies a job's stderr to the log, and updates its stderr tail. */
-static void drain_stderr(struct job *job) {
+/* Copies a verb's stderr to the log, and updates its stderr tail. */
+static void drain_stderr(struct verb_process *verb) {
     enum { LINE_BATCH_MAX = 1024 };
     const char *line;
     size_t length;
     for (int i = 0; i < LINE_BATCH_MAX; i++) {
-        job->has_errors = sandbox_io_next_line(&job->errors, &line, &length) == PROCESS_LINE;
-        if (!job->has_errors)
+        verb->has_errors = sandbox_io_next_line(&verb->errors, &line, &length) == PROCESS_LINE;
+        if (!verb->has_errors)
             return;
-        log_error_line(job, line, length);
+        log_error_line(verb, line, length);
     }
 }
 
-/* Like drain_stderr(), for a job that has exited.  Its last line need not end with a newline. */
-static void drain_final_stderr(struct job *job) {
-    const struct buffer *rest = &job->errors.output;
-    drain_stderr(job);
+/* Like drain_stderr(), for a verb that has exited.  Its last line need not end with a newline. */
+static void drain_final_stderr(struct verb_process *verb) {
+    const struct buffer *rest = &verb->errors.output;
+    drain_stderr(verb);
     if (buffer_bytes(rest) > 0)
-        log_error_line(job, rest->data + rest->begin, buffer_bytes(rest));
+        log_error_line(verb, rest->data + rest->begin, buffer_bytes(rest));
 }
 
-/* Reports a job's failure and its stderr tail to ringleader, in a line that starts with
+/* Reports a verb's failure and its stderr tail to ringleader, in a line that starts with
  * `prefix`. */
-static void report_failure(const char *prefix, struct job *client, const char *description) {
+static void report_failure(const char *prefix, struct verb_process *client,
+                           const char *description) {
     drain_stderr(client);
-    const struct job_error error = last_error(client);
+    const struct verb_error error = last_error(client);
     sandbox_io_report(
         prefix, text_temp("%s%s%s", description, error.text[0] != '\0' ? ": " : "", error.text));
 }
@@ -339,25 +346,25 @@ static void report_lookup_result(struct member_process *self, const char *line) 
 }
 
 static void begin_lookup(struct member_process *self, const char *number) {
-    struct job *job = &self->jobs[JOB_LOOKUP];
+    struct verb_process *verb = &self->verbs[MEMBER_VERB_LOOKUP];
     self->is_lookup_pending = true;
-    if (job->pid == 0) {
+    if (verb->pid == 0) {
         report_lookup_result(self, "unknown");
         return;
     }
 
-    job->since_us = self->now_us;
-    sandbox_io_write_line(job->io.stdin_fd, "", number);
+    verb->since_us = self->now_us;
+    sandbox_io_write_line(verb->io.stdin_fd, "", number);
 }
 
 static void begin_fresh_client(struct member_process *self, const char *number) {
-    struct job *job = &self->jobs[JOB_FRESH_CLIENT];
-    if (job->pid != 0)
+    struct verb_process *verb = &self->verbs[MEMBER_VERB_FRESH_CLIENT];
+    if (verb->pid != 0)
         return;
 
-    start_job(self, JOB_FRESH_CLIENT);
-    sandbox_io_write_line(job->io.stdin_fd, "", number);
-    sys_close(&job->io.stdin_fd);
+    start_verb(self, MEMBER_VERB_FRESH_CLIENT);
+    sandbox_io_write_line(verb->io.stdin_fd, "", number);
+    sys_close(&verb->io.stdin_fd);
 }
 
 /* Stores the newest state for the next report and extends its expiry.  An empty line only extends
@@ -374,15 +381,16 @@ static void set_state(struct member_process *self, const char *state) {
 }
 
 /* Reports the line `done`, or `failure_prefix` and the reason. */
-static void report_query_end(const struct job *job, const char *done, const char *failure_prefix) {
-    if (!job->has_exited)
+static void report_query_end(const struct verb_process *verb, const char *done,
+                             const char *failure_prefix) {
+    if (!verb->has_exited)
         sandbox_io_report(failure_prefix, "timed out");
-    else if (job->status == 0)
+    else if (verb->status == 0)
         sandbox_io_report(done, "");
-    else if (last_error(job).text[0] != '\0')
-        sandbox_io_report(failure_prefix, last_error(job).text);
+    else if (last_error(verb).text[0] != '\0')
+        sandbox_io_report(failure_prefix, last_error(verb).text);
     else
-        sandbox_io_report(failure_prefix, text_temp("exit status %d", job->status));
+        sandbox_io_report(failure_prefix, text_temp("exit status %d", verb->status));
 }
 
 static void report_setting(const char *line) {
@@ -394,31 +402,31 @@ static void report_setting(const char *line) {
     sandbox_io_report("settings line ", redacted);
 }
 
-/* Applies a line from the agent to the job of its request. */
+/* Applies a line from the agent to the verb of its request. */
 static void on_agent_reply(struct member_process *self, const char *line) {
     struct agent_reply reply;
     if (!agent_parse_reply(line, &reply))
         return;
 
-    struct job *job = self->jobs;
-    while (job < self->jobs + JOB_COUNT && job->request_id != reply.request_id)
-        job++;
+    struct verb_process *verb = self->verbs;
+    while (verb < self->verbs + MEMBER_VERB_COUNT && verb->request_id != reply.request_id)
+        verb++;
 
-    if (job == self->jobs + JOB_COUNT) { /* it has been ended in the meantime */
+    if (verb == self->verbs + MEMBER_VERB_COUNT) { /* it has been ended in the meantime */
         if (reply.pid != 0)
             (void)kill(-reply.pid, SIGKILL);
     } else if (reply.pid != 0) {
-        job->pid = reply.pid;
-        job->request_id = 0;
+        verb->pid = reply.pid;
+        verb->request_id = 0;
     } else {
-        job->has_exited = true;
-        job->status = reply.status;
+        verb->has_exited = true;
+        verb->status = reply.status;
     }
 }
 
-/* Records the exit of a child.  If it is the agent, the jobs inside it end with its error. */
+/* Records the exit of a child.  If it is the agent, the verbs inside it end with its error. */
 static void record_exit(struct member_process *self, pid_t pid, int status) {
-    struct job *agent = &self->jobs[JOB_AGENT];
+    struct verb_process *agent = &self->verbs[MEMBER_VERB_AGENT];
     struct text line = text_local(200);
     /* A process that the agent has forked announces itself before it can exit. */
     while (agent->pid != 0 && sandbox_io_read_line(&agent->io, &line))
@@ -426,64 +434,64 @@ static void record_exit(struct member_process *self, pid_t pid, int status) {
     if (pid == agent->pid)
         drain_stderr(agent);
 
-    for (struct job *job = self->jobs; job < self->jobs + JOB_COUNT; job++) {
-        if (job->pid != pid || job->has_exited)
+    for (struct verb_process *verb = self->verbs; verb < self->verbs + MEMBER_VERB_COUNT; verb++) {
+        if (verb->pid != pid || verb->has_exited)
             continue;
 
-        job->has_exited = true;
-        job->status = process_shell_status(status);
-        if (job->request_id != 0 && last_error(job).text[0] == '\0')
-            job->stderr_tail = agent->stderr_tail;
+        verb->has_exited = true;
+        verb->status = process_shell_status(status);
+        if (verb->request_id != 0 && last_error(verb).text[0] == '\0')
+            verb->stderr_tail = agent->stderr_tail;
     }
 }
 
-/* Kills the remaining processes of a job and reports the consequence: an unknown state, a write
+/* Kills the remaining processes of a verb and reports the consequence: an unknown state, a write
  * with an unknown outcome, or the end of a read. */
-static void end_job(struct member_process *self, enum member_job kind) {
-    struct job *job = &self->jobs[kind];
-    if (job->pid == 0)
+static void end_verb(struct member_process *self, enum member_verb kind) {
+    struct verb_process *verb = &self->verbs[kind];
+    if (verb->pid == 0)
         return;
 
     /* A thread of the agent cannot be killed.  It ends when it finds its pipes closed. */
-    if (job->request_id == 0)
-        (void)kill(-job->pid, SIGKILL);
+    if (verb->request_id == 0)
+        (void)kill(-verb->pid, SIGKILL);
     if (captures_stderr(kind))
-        drain_final_stderr(job);
+        drain_final_stderr(verb);
     if (is_client(kind))
-        sandbox_io_report("client-exits ", text_temp("%d %s", job->status, last_error(job).text));
-    if (kind == JOB_STATE && !job->has_output && job->has_exited && job->status != 0)
-        report_failure("state-fails ", job, text_temp("exits with %d", job->status));
+        sandbox_io_report("client-exits ", text_temp("%d %s", verb->status, last_error(verb).text));
+    if (kind == MEMBER_VERB_STATE && !verb->has_output && verb->has_exited && verb->status != 0)
+        report_failure("state-fails ", verb, text_temp("exits with %d", verb->status));
 
     /* A state command may print once and exit; only one that has printed nothing has failed. */
-    if (kind == JOB_STATE && !job->has_output)
+    if (kind == MEMBER_VERB_STATE && !verb->has_output)
         set_state(self, ROLE_NAME_UNKNOWN);
-    if (kind == JOB_WRITE) {
-        report_failure("client-error ", job, text_temp("exits with %d", job->status));
+    if (kind == MEMBER_VERB_WRITE) {
+        report_failure("client-error ", verb, text_temp("exits with %d", verb->status));
         report_write_result(self, "unknown");
     }
-    if (kind == JOB_LOOKUP)
+    if (kind == MEMBER_VERB_LOOKUP)
         report_lookup_result(self, "unknown");
-    if (kind == JOB_READ)
-        sandbox_io_report("read ", job->has_exited && job->status == 0 ? "complete" : "failed");
-    if (kind == JOB_REPLICA)
-        report_query_end(job, "replica-done", "replica-fails ");
-    if (kind == JOB_SETTINGS)
-        report_query_end(job, "settings done", "settings failed ");
+    if (kind == MEMBER_VERB_READ)
+        sandbox_io_report("read ", verb->has_exited && verb->status == 0 ? "complete" : "failed");
+    if (kind == MEMBER_VERB_REPLICA)
+        report_query_end(verb, "replica-done", "replica-fails ");
+    if (kind == MEMBER_VERB_SETTINGS)
+        report_query_end(verb, "settings done", "settings failed ");
 
-    sys_close(&job->io.stdin_fd);
-    sys_close(&job->io.stdout_fd);
-    sys_close(&job->errors.stdout_fd);
-    free(job->io.output.data);
-    free(job->errors.output.data);
-    *job = (struct job){ job->command, .since_us = self->now_us };
+    sys_close(&verb->io.stdin_fd);
+    sys_close(&verb->io.stdout_fd);
+    sys_close(&verb->errors.stdout_fd);
+    free(verb->io.output.data);
+    free(verb->errors.output.data);
+    *verb = (struct verb_process){ verb->command, .since_us = self->now_us };
 }
 
-static void on_output(struct member_process *self, enum member_job kind, const char *line) {
+static void on_output(struct member_process *self, enum member_verb kind, const char *line) {
     char word[10] = "";
     (void)sscanf(line, "%9s", word);
     const bool is_valid_result =
         text_equal(word, "yes") || text_equal(word, "no") || text_equal(word, "unknown");
-    if (kind == JOB_WRITE &&
+    if (kind == MEMBER_VERB_WRITE &&
         !is_valid_result) { /* otherwise the real reply would be attributed to the next number */
         write_unexpected_line(STDERR_FILENO,
                               "the client must reply yes, no or unknown, but printed: ", line);
@@ -493,38 +501,38 @@ static void on_output(struct member_process *self, enum member_job kind, const c
     }
 
     /* A plain rejection is normal during startup, so it is not reported as a failure. */
-    if (kind == JOB_WRITE) {
-        struct job *client = &self->jobs[kind];
+    if (kind == MEMBER_VERB_WRITE) {
+        struct verb_process *client = &self->verbs[kind];
         drain_stderr(client);
         if (!text_equal(word, "yes") && last_error(client).text[0] != '\0')
             report_failure("client-error ", client, text_temp("replies `%s`", word));
         memset(&client->stderr_tail, 0, sizeof client->stderr_tail);
     }
 
-    self->jobs[kind].has_output = true;
-    self->jobs[kind].is_silent = false;
-    self->jobs[kind].since_us = self->now_us;
-    if (kind == JOB_AGENT)
+    self->verbs[kind].has_output = true;
+    self->verbs[kind].is_silent = false;
+    self->verbs[kind].since_us = self->now_us;
+    if (kind == MEMBER_VERB_AGENT)
         on_agent_reply(self, line);
-    if (kind == JOB_STATE)
+    if (kind == MEMBER_VERB_STATE)
         set_state(self, line);
-    if (kind == JOB_SETTINGS)
+    if (kind == MEMBER_VERB_SETTINGS)
         report_setting(line);
-    if (kind == JOB_WRITE)
+    if (kind == MEMBER_VERB_WRITE)
         report_write_result(self, line);
-    if (kind == JOB_FRESH_CLIENT && text_equal(word, "yes"))
+    if (kind == MEMBER_VERB_FRESH_CLIENT && text_equal(word, "yes"))
         sandbox_io_report("fresh-client-served", "");
-    if (kind == JOB_READ)
+    if (kind == MEMBER_VERB_READ)
         sandbox_io_report("found ", line);
-    if (kind == JOB_REPLICA)
+    if (kind == MEMBER_VERB_REPLICA)
         sandbox_io_report("replica-line ", line);
-    if (kind == JOB_LOOKUP)
+    if (kind == MEMBER_VERB_LOOKUP)
         report_lookup_result(self, line);
 }
 
 /* Reports, once, a write that has had no reply for SLOW_WRITE_US. */
 static void report_silence(struct member_process *self) {
-    struct job *client = &self->jobs[JOB_WRITE];
+    struct verb_process *client = &self->verbs[MEMBER_VERB_WRITE];
     if (!self->is_write_pending || client->is_silent ||
         self->now_us <= client->since_us + SLOW_WRITE_US)
         return;
@@ -534,58 +542,59 @@ static void report_silence(struct member_process *self) {
     sandbox_io_report("client-silent", "");
 }
 
-/* Handles a job's output.  Returns true if more may be available. */
-static bool read_output(struct member_process *self, enum member_job kind) {
+/* Handles a verb's output.  Returns true if more may be available. */
+static bool read_output(struct member_process *self, enum member_verb kind) {
     enum { LINE_BATCH_MAX = 256 };
-    struct job *job = &self->jobs[kind];
+    struct verb_process *verb = &self->verbs[kind];
     struct text line = text_local(2048), rest = text_local(2048);
 
-    /* Limit the batch, so that a noisy job cannot starve the main loop. */
-    for (int count = 1; sandbox_io_read_line(&job->io, &line); count++) {
+    /* Limit the batch, so that a noisy verb cannot starve the main loop. */
+    for (int count = 1; sandbox_io_read_line(&verb->io, &line); count++) {
         on_output(self, kind, line.data);
         if (count == LINE_BATCH_MAX)
             return true;
     }
 
     /* Whatever remains in the buffer is an unterminated line. */
-    if (job->has_exited && buffer_bytes(&job->io.output) > 0) { /* the last line needs no newline */
-        text_append_n(&rest, job->io.output.data + job->io.output.begin,
-                      buffer_bytes(&job->io.output));
+    if (verb->has_exited &&
+        buffer_bytes(&verb->io.output) > 0) { /* the last line needs no newline */
+        text_append_n(&rest, verb->io.output.data + verb->io.output.begin,
+                      buffer_bytes(&verb->io.output));
         on_output(self, kind, rest.data);
     }
 
     return false;
 }
 
-/* Manages a job other than the service: restarts it if it should be running, handles its output,
+/* Manages a verb other than the service: restarts it if it should be running, handles its output,
  * and ends it if it has exited or is stuck.  Returns true if more output may be available. */
-static bool serve_job(struct member_process *self, enum member_job kind) {
-    struct job *job = &self->jobs[kind];
-    if (job->pid == 0) {
-        const bool should_run = !is_query(kind) && job->command != NULL;
-        if (should_run && self->now_us >= job->since_us + JOB_RESTART_DELAY_US)
-            start_job(self, kind);
+static bool serve_verb(struct member_process *self, enum member_verb kind) {
+    struct verb_process *verb = &self->verbs[kind];
+    if (verb->pid == 0) {
+        const bool should_run = !is_query(kind) && verb->command != NULL;
+        if (should_run && self->now_us >= verb->since_us + VERB_RESTART_DELAY_US)
+            start_verb(self, kind);
         return false;
     }
 
     /* Reading also stops at an overlong line, and so may leave other lines in a buffer. */
-    if (job->has_errors || buffer_bytes(&job->errors.output) > 0)
-        drain_stderr(job);
-    if (job->has_input || buffer_bytes(&job->io.output) > 0 || job->has_exited)
-        job->has_input = read_output(self, kind);
-    if (job->has_input)
+    if (verb->has_errors || buffer_bytes(&verb->errors.output) > 0)
+        drain_stderr(verb);
+    if (verb->has_input || buffer_bytes(&verb->io.output) > 0 || verb->has_exited)
+        verb->has_input = read_output(self, kind);
+    if (verb->has_input)
         return true;
 
-    if (kind == JOB_WRITE)
+    if (kind == MEMBER_VERB_WRITE)
         report_silence(self);
 
     /* A stuck client stays stuck, as an application would.  A query may fetch all numbers, so it
      * gets a longer timeout than a state command. */
-    const int64_t timeout_us = is_query(kind)      ? 4 * SILENCE_TIMEOUT_US
-                               : kind == JOB_STATE ? SILENCE_TIMEOUT_US
-                                                   : TIME_NEVER;
-    if (job->has_exited || self->now_us - job->since_us > timeout_us)
-        end_job(self, kind);
+    const int64_t timeout_us = is_query(kind)              ? 4 * SILENCE_TIMEOUT_US
+                               : kind == MEMBER_VERB_STATE ? SILENCE_TIMEOUT_US
+                                                           : TIME_NEVER;
+    if (verb->has_exited || self->now_us - verb->since_us > timeout_us)
+        end_verb(self, kind);
     return false;
 }
 
@@ -601,14 +610,14 @@ static bool serve_job(struct member_process *self, enum member_job kind) {
 /* Kills the remaining processes of a service that has exited and schedules its restart, as a
  * process supervisor would. */
 static void schedule_restart(struct member_process *self) {
-    struct job *service = &self->jobs[JOB_START];
+    struct verb_process *service = &self->verbs[MEMBER_VERB_START];
     (void)kill(-service->pid, SIGKILL);
     instance_output_handle_exit(&self->output, service->status, self->now_us, false);
 
     sys_close(&service->io.stdout_fd);
     sys_close(&self->disk.listener_fd);
     self->disk.queued_count = 0;
-    *service = (struct job){ .command = service->command };
+    *service = (struct verb_process){ .command = service->command };
     self->start_due_us = self->now_us + MEMBER_RESTART_DELAY_US;
 }
 
@@ -628,18 +637,18 @@ static void report_blocked_socket(struct member_process *self) {
 
 /* Starts the service when that is due, and watches its requests. */
 static void serve_instance(struct member_process *self) {
-    if (self->jobs[JOB_START].has_exited && !self->is_stopping)
+    if (self->verbs[MEMBER_VERB_START].has_exited && !self->is_stopping)
         schedule_restart(self);
     if (self->now_us >= self->start_due_us && !self->is_paused) {
         self->start_due_us = TIME_NEVER;
-        start_job(self, JOB_START);
+        start_verb(self, MEMBER_VERB_START);
     }
 
     if (!self->is_paused)
         report_blocked_socket(self);
 }
 
-/* Returns an internal environment variable, or "", and unsets it so that the jobs do not inherit
+/* Returns an internal environment variable, or "", and unsets it so that the verbs do not inherit
  * it. */
 static const char *pop_variable(const char *name) {
     const char *value = getenv(name);
@@ -723,7 +732,7 @@ static void set_disk(struct member_process *self, const char *arguments) {
     /* Without a listener no fault can be injected.  That is not an error if none is requested (0),
      * or if the service is stopping or has not started yet. */
     if (self->disk.listener_fd >= 0 || self->disk.delay_us == 0 || self->is_stopping ||
-        (self->is_instance && self->jobs[JOB_START].pid == 0))
+        (self->is_instance && self->verbs[MEMBER_VERB_START].pid == 0))
         return;
 
     sandbox_io_report("error ",
@@ -740,10 +749,10 @@ static void set_clock(const struct member_process *self, const char *offset_us) 
         sandbox_io_report_impact(IMPACT_CLOCKS_STEPPED, (uint64_t)step_count);
 }
 
-/* Executes a request from ringleader.  Time spent paused does not count against the jobs'
+/* Executes a request from ringleader.  Time spent paused does not count against the verbs'
  * timeouts. */
 static void on_request(struct member_process *self, const char *line) {
-    struct job *client = &self->jobs[JOB_WRITE];
+    struct verb_process *client = &self->verbs[MEMBER_VERB_WRITE];
     const char *argument = line + strcspn(line, " ");
     if (text_equal(line, "freeze") || text_equal(line, "thaw")) {
         self->is_paused = line[0] == 'f';
@@ -751,16 +760,16 @@ static void on_request(struct member_process *self, const char *line) {
             (void)kill(-1, SIGSTOP);
         else
             components_thaw(self->supervised.components);
-        for (int i = 0; i < JOB_COUNT; i++)
-            self->jobs[i].since_us = self->now_us;
+        for (int i = 0; i < MEMBER_VERB_COUNT; i++)
+            self->verbs[i].since_us = self->now_us;
         self->state_expires_us = self->now_us + STATE_EXPIRY_US;
     } else if (text_equal(line, "shutdown")) {
         self->is_stopping = true;
-        if (self->jobs[JOB_START].pid == 0)
+        if (self->verbs[MEMBER_VERB_START].pid == 0)
             power_off(0);
-        (void)kill(-self->jobs[JOB_START].pid, SIGTERM);
+        (void)kill(-self->verbs[MEMBER_VERB_START].pid, SIGTERM);
     } else if (text_starts_with(line, SUPERVISOR_PREFIX)) {
-        sandbox_io_write_line(self->jobs[JOB_START].io.stdin_fd, "", argument + 1);
+        sandbox_io_write_line(self->verbs[MEMBER_VERB_START].io.stdin_fd, "", argument + 1);
     } else if (text_starts_with(line, FENCE_PREFIX)) {
         fence_socket_reply(&self->fencing, argument);
     } else if (text_equal(line, "begin")) {
@@ -785,16 +794,16 @@ static void on_request(struct member_process *self, const char *line) {
     } else if (text_starts_with(line, "fresh-client ")) {
         begin_fresh_client(self, argument + 1);
     } else if (text_equal(line, "read")) {
-        end_job(self, JOB_READ);
-        start_job(self, JOB_READ);
+        end_verb(self, MEMBER_VERB_READ);
+        start_verb(self, MEMBER_VERB_READ);
     } else if (text_equal(line, "replica")) {
-        start_job(self, JOB_REPLICA);
-    } else if (text_equal(line, "settings") && self->jobs[JOB_SETTINGS].pid == 0) {
-        start_job(self, JOB_SETTINGS);
+        start_verb(self, MEMBER_VERB_REPLICA);
+    } else if (text_equal(line, "settings") && self->verbs[MEMBER_VERB_SETTINGS].pid == 0) {
+        start_verb(self, MEMBER_VERB_SETTINGS);
     }
 }
 
-/* Waits until until_us, a line from a job or from ringleader, or a system call that must be
+/* Waits until until_us, a line from a verb or from ringleader, or a system call that must be
  * delayed.  Every write of the service passes through this loop, so it only lets unaffected calls
  * continue and does nothing else.  `fds` has WATCH_COUNT entries. */
 static void wait_until(struct member_process *self, struct pollfd *fds, int64_t until_us) {
@@ -816,35 +825,35 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
         /* An event other than POLLIN on the listener is a hang-up.  There is space for one more
          * call: serve() leaves the listener out while the array is full, and this loop ends as
          * soon as one is added. */
-        if ((fds[JOB_START].revents & POLLIN) == 0) {
-            if (fds[JOB_START].revents != 0) {
+        if ((fds[MEMBER_VERB_START].revents & POLLIN) == 0) {
+            if (fds[MEMBER_VERB_START].revents != 0) {
                 sys_close(&disk->listener_fd); /* the service is gone */
-                fds[JOB_START].fd = -1;
+                fds[MEMBER_VERB_START].fd = -1;
             }
         } else if (ioctl(disk->listener_fd, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0) {
             self->output.written_us = sys_real_ns() / 1000;
             disk_handle_call(disk, &call, self->now_us);
         }
 
-        for (int i = JOB_AGENT; i <= WATCH_STDIN; i++)
+        for (int i = MEMBER_VERB_AGENT; i <= WATCH_STDIN; i++)
             has_input |= fds[i].revents != 0;
     } while (!has_input && disk->queued_count == waiting && self->now_us < until_us);
 }
 
-/* Serves all jobs other than the service, and updates their poll slots.  Returns true if more
+/* Serves all verbs other than the service, and updates their poll slots.  Returns true if more
  * output may be available. */
-static bool serve_jobs(struct member_process *self, struct pollfd *fds) {
+static bool serve_verbs(struct member_process *self, struct pollfd *fds) {
     bool has_more = false;
-    for (enum member_job i = JOB_AGENT; i < JOB_COUNT; i++) {
-        struct job *job = &self->jobs[i];
-        job->has_input |= fds[i].revents != 0;
-        job->has_errors |= fds[WATCH_ERRORS + i].revents != 0;
-        has_more |= !self->is_paused && serve_job(self, i);
+    for (enum member_verb i = MEMBER_VERB_AGENT; i < MEMBER_VERB_COUNT; i++) {
+        struct verb_process *verb = &self->verbs[i];
+        verb->has_input |= fds[i].revents != 0;
+        verb->has_errors |= fds[WATCH_ERRORS + i].revents != 0;
+        has_more |= !self->is_paused && serve_verb(self, i);
 
-        const bool is_watched = !self->is_paused && job->pid != 0;
-        fds[i] = (struct pollfd){ is_watched ? job->io.stdout_fd : -1, POLLIN, 0 };
+        const bool is_watched = !self->is_paused && verb->pid != 0;
+        fds[i] = (struct pollfd){ is_watched ? verb->io.stdout_fd : -1, POLLIN, 0 };
         fds[WATCH_ERRORS + i] =
-            (struct pollfd){ is_watched ? job->errors.stdout_fd : -1, POLLIN, 0 };
+            (struct pollfd){ is_watched ? verb->errors.stdout_fd : -1, POLLIN, 0 };
     }
 
     return has_more;
@@ -853,17 +862,17 @@ static bool serve_jobs(struct member_process *self, struct pollfd *fds) {
 /* Starts the service and runs the member's main loop.  It exits when the service has ended, or
  * when ringleader closes our stdin. */
 [[noreturn]] static void serve(struct member_process *self) {
-    struct pollfd fds[WATCH_COUNT] = { [WATCH_ERRORS + JOB_START] = { .fd = -1 },
+    struct pollfd fds[WATCH_COUNT] = { [WATCH_ERRORS + MEMBER_VERB_START] = { .fd = -1 },
                                        [WATCH_STDIN] = { STDIN_FILENO, POLLIN, 0 } };
     struct text line = text_local(200);
     for (int i = 0; i < INSTANCE_STREAMS; i++)
         fds[WATCH_OUTPUT + i] =
             (struct pollfd){ self->reads_output ? self->output.streams[i].stdout_fd : -1, POLLIN,
                              0 };
-    if (!self->is_instance && self->jobs[JOB_START].command != NULL)
-        start_job(self, JOB_START);
-    if (self->jobs[JOB_AGENT].command != NULL)
-        start_job(self, JOB_AGENT);
+    if (!self->is_instance && self->verbs[MEMBER_VERB_START].command != NULL)
+        start_verb(self, MEMBER_VERB_START);
+    if (self->verbs[MEMBER_VERB_AGENT].command != NULL)
+        start_verb(self, MEMBER_VERB_AGENT);
 
     for (;;) {
         self->now_us = sys_real_ns() / 1000;
@@ -874,7 +883,7 @@ static bool serve_jobs(struct member_process *self, struct pollfd *fds) {
 
         /* We also inherit orphans.  A graceful stop is complete when the service's whole process
          * group is gone. */
-        const struct job *service = &self->jobs[JOB_START];
+        const struct verb_process *service = &self->verbs[MEMBER_VERB_START];
         int status;
 
         for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;)
@@ -896,15 +905,16 @@ static bool serve_jobs(struct member_process *self, struct pollfd *fds) {
         if (has_output)
             wait_us = 0;
         const bool has_space = self->disk.queued_count < DISK_QUEUE_MAX;
-        fds[JOB_START] = (struct pollfd){ has_space ? self->disk.listener_fd : -1, POLLIN, 0 };
+        fds[MEMBER_VERB_START] =
+            (struct pollfd){ has_space ? self->disk.listener_fd : -1, POLLIN, 0 };
 
-        if (serve_jobs(self, fds))
+        if (serve_verbs(self, fds))
             wait_us = 0;
         if (!self->is_paused)
             fence_socket_serve(&self->fencing);
 
         /* States are passed on at most once in TICK_US. */
-        if (!self->is_paused && self->jobs[JOB_STATE].command != NULL &&
+        if (!self->is_paused && self->verbs[MEMBER_VERB_STATE].command != NULL &&
             self->now_us > self->state_expires_us)
             set_state(self, ROLE_NAME_UNKNOWN);
         if (self->state[0] != '\0' && self->now_us >= self->next_state_report_us) {
@@ -974,13 +984,13 @@ static void mount_files(struct member_process *self, const char *dir, FILE *sock
     if (!mounts_setup(&plan, &info))
         sandbox_io_fail("", info.text);
 
-    const char *user_jobs = pop_variable(MEMBER_USER_JOBS_VARIABLE);
-    for (int i = JOB_STATE; i < JOB_COUNT; i++)
-        self->is_user_job[i] = strstr(user_jobs, member_job_variables[i]) != NULL;
+    const char *user_verbs = pop_variable(MEMBER_USER_VERBS_VARIABLE);
+    for (int i = MEMBER_VERB_STATE; i < MEMBER_VERB_COUNT; i++)
+        self->is_user_verb[i] = strstr(user_verbs, member_verb_variables[i]) != NULL;
 
     self->locks_cwd =
-        strstr(user_jobs, MEMBER_USER_INSTANCE) == NULL &&
-        (strstr(user_jobs, member_job_variables[JOB_START]) == NULL || plan.has_config);
+        strstr(user_verbs, MEMBER_USER_INSTANCE) == NULL &&
+        (strstr(user_verbs, member_verb_variables[MEMBER_VERB_START]) == NULL || plan.has_config);
     if (!self->locks_cwd)
         mounts_make_cwd_writable();
 }
@@ -999,14 +1009,14 @@ void member_main(void) {
 
     redact_inherit(pop_variable(MEMBER_SECRETS_VARIABLE));
 
-    /* The jobs' commands come in variables, which the jobs are not to inherit. */
-    for (int i = 0; i < JOB_COUNT; i++) {
-        self.jobs[i].command = getenv(member_job_variables[i]);
-        (void)unsetenv(member_job_variables[i]);
+    /* The verbs' commands come in variables, which the verbs are not to inherit. */
+    for (int i = 0; i < MEMBER_VERB_COUNT; i++) {
+        self.verbs[i].command = getenv(member_verb_variables[i]);
+        (void)unsetenv(member_verb_variables[i]);
     }
 
     self.supervised = (struct supervisor_commands){
-        self.jobs[JOB_START].command, pop_variable(SUPERVISOR_VERB_VARIABLE),
+        self.verbs[MEMBER_VERB_START].command, pop_variable(SUPERVISOR_VERB_VARIABLE),
         components_open(pop_variable(MEMBER_MANAGER_VARIABLE), pop_variable(MEMBER_SERVER_VARIABLE))
     };
     if (self.supervised.components == NULL)
@@ -1019,7 +1029,8 @@ void member_main(void) {
     const bool is_external = text_equal(name, EXTERNAL_CLIENT_NAME);
     self.is_app = text_equal(name, APP_NAME);
     if (name[0] == '\0' || self.disk.dir == NULL || nodes == 0 || dir == NULL ||
-        (!self.is_app && self.jobs[is_external ? JOB_WRITE : JOB_START].command == NULL))
+        (!self.is_app &&
+         self.verbs[is_external ? MEMBER_VERB_WRITE : MEMBER_VERB_START].command == NULL))
         sandbox_io_fail("ringleader: ", MEMBER_ARGUMENT " is for internal use only");
 
     const uint8_t node = is_external   ? SANDBOX_EXTERNAL

@@ -53,7 +53,7 @@ void members_init(struct members *self, struct host *host, const struct trace_he
 
     self->host = host;
     self->setup = system_setup(&host->header);
-    self->node_count = header->elect.nodes;
+    self->node_count = header->cluster.node_count;
     self->config = *config;
     self->resolver =
         (struct resolver){ &host->header, self->config.store_name, .leader = NODE_NONE };

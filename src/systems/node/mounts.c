@@ -156,7 +156,7 @@ static bool mentions_path(const char *text, const char *path) {
     return false;
 }
 
-/* Appends the environment with which we were started, which still has the commands of the jobs. */
+/* Appends the environment with which we were started, which still has the commands of the verbs. */
 static bool read_environment(struct buffer *out) {
     FILE *file = fopen("/proc/self/environ", "re");
     if (file == NULL)

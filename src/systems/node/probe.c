@@ -71,7 +71,7 @@ int probe_run_command(const struct trace_header *header, const struct system_con
 }
 
 enum err probe_movable_clocks(struct launcher *launcher, struct err_info *info) {
-    struct trace_header header = { .subject = &subject_system, .elect.nodes = NODES_MIN };
+    struct trace_header header = { .subject = &subject_system, .cluster.node_count = NODES_MIN };
     system_setup(&header)->movable_clocks = true;
     struct probe_member *self =
         new_member(&header, &(struct system_config){ .command = { ":" } }, launcher);

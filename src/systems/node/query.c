@@ -29,7 +29,7 @@ bool query_is_address_of(const char *text, size_t length, uint8_t node) {
 
 uint8_t query_find_node(const struct host *host, char *word) {
     word[strcspn(word, ":")] = '\0';
-    for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
+    for (uint8_t id = 0; id < host->header.cluster.node_count; id++) {
         if (strcasecmp(word, header_node_name(&host->header, id).data) == 0 ||
             query_is_address_of(word, strlen(word), id))
             return id;
@@ -40,7 +40,7 @@ uint8_t query_find_node(const struct host *host, char *word) {
 
 struct node_set query_running(const struct host *host) {
     struct node_set set = SET_EMPTY;
-    for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
+    for (uint8_t id = 0; id < host->header.cluster.node_count; id++) {
         if (network_is_running(&host->sim.network, id))
             set = set_with(set, id);
     }
@@ -50,7 +50,7 @@ struct node_set query_running(const struct host *host) {
 
 struct node_set query_with_role(const struct host *host, const char *role) {
     struct node_set set = SET_EMPTY;
-    for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
+    for (uint8_t id = 0; id < host->header.cluster.node_count; id++) {
         if (text_equal(host->node[id].reported.role, role))
             set = set_with(set, id);
     }
@@ -104,10 +104,10 @@ struct node_set query_distinct_leaders(const struct host *host) {
 struct node_set query_running_voters(const struct host *host, uint8_t leader) {
     struct voters voters;
     const struct node_set view = host->node[leader].reported.view.voters;
-    voters_init(&voters, host->header.elect.nodes,
+    voters_init(&voters, host->header.cluster.node_count,
                 set_is_empty(view) ? host->header.programs.voters : view);
     voters_set_kinds(&voters, &host->header.programs.kinds);
-    for (uint8_t id = 0; id < host->header.elect.nodes; id++)
+    for (uint8_t id = 0; id < host->header.cluster.node_count; id++)
         voters_set_role(&voters, id, host->node[id].reported.role);
 
     return set_intersect(voters_current(&voters), query_running(host));

@@ -57,7 +57,7 @@ static uint8_t entry_node_of(const struct resolver *self, uint8_t id) {
 static void format_hosts(const struct resolver *self, uint8_t id, struct text *out) {
     const struct node_set unresolved = self->addresses.unresolved;
     text_append(out, "127.0.0.1 localhost\n");
-    for (uint8_t node = 0; node < self->header->elect.nodes; node++)
+    for (uint8_t node = 0; node < self->header->cluster.node_count; node++)
         append_line(resolver_address(self, node), node == id || !set_has(unresolved, node),
                     header_node_name(self->header, node).data, out);
     append_line(node_address(SANDBOX_EXTERNAL, 0), true, EXTERNAL_CLIENT_NAME, out);
@@ -79,7 +79,7 @@ void resolver_hosts_path(const struct resolver *self, uint8_t id, char out[RESOL
 
 bool resolver_write(const struct resolver *self) {
     for (uint8_t id = 0; id < SANDBOXES_MAX; id++) {
-        if (id >= self->header->elect.nodes && id < CLIENT_EXTERNAL)
+        if (id >= self->header->cluster.node_count && id < CLIENT_EXTERNAL)
             continue;
 
         char path[RESOLVER_PATH_BYTES];

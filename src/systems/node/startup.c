@@ -40,9 +40,9 @@ void startup_init(struct startup *self, struct host *host, struct actions *actio
     /* The store's leader has time to stabilize while the service's instances start. */
     first_leader_init(&self->first_leader, programs_are_service(&header->programs)
                                                ? 0
-                                               : header->elect.timers.vote_timeout_us);
+                                               : header->cluster.timers.vote_timeout_us);
     /* A single node has no rival, and the replication status shows that all nodes agree. */
-    if (header->elect.nodes == 1 ||
+    if (header->cluster.node_count == 1 ||
         (setup_checks_status_only(system_setup(header)) && !self->is_switchover_pending))
         self->first_leader.required_us = 0;
 }
@@ -98,7 +98,7 @@ static bool has_formed(const struct startup *self) {
 
 static uint8_t first_failing(const struct startup *self,
                              bool (*predicate)(const struct state_failure *failure)) {
-    for (uint8_t id = 0; id < self->host->header.elect.nodes; id++) {
+    for (uint8_t id = 0; id < self->host->header.cluster.node_count; id++) {
         if (set_has(query_without_role(self->host), id) && predicate(&self->state_failure[id]))
             return id;
     }
@@ -164,7 +164,7 @@ static uint8_t describe_system(const struct startup *self, bool is_clock_running
         text_appendf(out, "%s is the leader, and must be stable for %s", node_name(first->node),
                      short_seconds(first->required_us).data);
     } else if (is_clock_running && set_is_empty(query_leaders(self->host))) {
-        for (uint8_t id = 0; id < self->host->header.elect.nodes; id++)
+        for (uint8_t id = 0; id < self->host->header.cluster.node_count; id++)
             text_appendf(out, "%s%s %s", id > 0 ? ", " : " (", node_name(id),
                          self->host->node[id].reported.role);
         text_append_char(out, ')');
@@ -207,11 +207,11 @@ bool startup_has_broken_command(const struct startup *self) {
 
 /* Moves leadership away from the first member, if the header requests that.  Returns true until it
  * has succeeded or failed.  The clients start only afterwards, so that no write is affected. */
-static bool awaits_switchover(struct startup *self) {
+static bool drive_switchover(struct startup *self) {
     const struct network *network = &self->host->sim.network;
     const struct declared_kinds *kinds = &self->host->header.programs.kinds;
-    const uint8_t first =
-        set_first(set_minus(set_all(self->host->header.elect.nodes), kinds_non_members(kinds)));
+    const uint8_t first = set_first(
+        set_minus(set_all(self->host->header.cluster.node_count), kinds_non_members(kinds)));
     const int64_t failover_us = network->config.timers.vote_timeout_us;
     if (!self->is_switchover_pending)
         return false;
@@ -248,7 +248,7 @@ static bool awaits_switchover(struct startup *self) {
 
 /* Returns true once the system has formed, reported its settings and accepted writes.  Waiting for
  * the settings extends the deadline. */
-static bool system_has_started(struct startup *self) {
+static bool poll_system_start(struct startup *self) {
     if (!has_formed(self))
         return false;
     if (settings_query_tick(&self->settings, self->host))
@@ -284,7 +284,7 @@ static enum err check_ready(struct startup *self, struct err_info *info) {
     struct network *network = &self->host->sim.network;
     struct text text = err_info_begin(info);
     startup_track_leader(self);
-    if (!awaits_switchover(self) && system_has_started(self))
+    if (!drive_switchover(self) && poll_system_start(self))
         return await_application(self, info);
     if (network->now_us < self->deadline_us)
         return ERR_NONE;
@@ -303,7 +303,7 @@ static enum err check_ready(struct startup *self, struct err_info *info) {
 }
 
 /* Like await_application(), for nodes whose work decides when the run is ready. */
-static bool has_app_host_started(struct startup *self) {
+static bool poll_app_host_start(struct startup *self) {
     return application_poll_start(&self->application, self->first_leader.node);
 }
 
@@ -319,7 +319,7 @@ static enum err tick_work(struct startup *self, struct err_info *info) {
 static enum err tick_custom_system(struct startup *self, struct err_info *info) {
     startup_track_leader(self);
     self->service->is_blocked_by_system =
-        !self->is_ready && !(system_has_started(self) && has_app_host_started(self));
+        !self->is_ready && !(poll_system_start(self) && poll_app_host_start(self));
 
     const enum err err = awaits_system(self) ? check_ready(self, info) : ERR_NONE;
     return err == ERR_NONE ? tick_work(self, info) : err;
@@ -327,8 +327,8 @@ static enum err tick_custom_system(struct startup *self, struct err_info *info) 
 
 static enum err tick_service(struct startup *self, struct err_info *info) {
     startup_track_leader(self);
-    if (!awaits_system(self) || system_has_started(self)) {
-        self->service->is_blocked_by_system = !has_app_host_started(self);
+    if (!awaits_system(self) || poll_system_start(self)) {
+        self->service->is_blocked_by_system = !poll_app_host_start(self);
         return tick_work(self, info);
     }
 

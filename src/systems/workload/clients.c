@@ -134,7 +134,7 @@ static size_t add_write(struct clients *self, uint8_t client) {
     return ++self->count;
 }
 
-size_t clients_spare_number(struct clients *self) {
+size_t clients_allocate_spare_number(struct clients *self) {
     return add_write(self, CLIENT_EXTERNAL);
 }
 
@@ -206,7 +206,7 @@ static size_t recent_number(const struct clients *self, uint8_t client) {
                                                                                           : 0;
 }
 
-size_t clients_next_lookup(struct clients *self, uint8_t client) {
+size_t clients_begin_lookup(struct clients *self, uint8_t client) {
     /* A client looks up the other clients' writes in rotation.  Its own writes would hide that it
      * is served by a deposed leader, as would those of any single client that may be on the same
      * side. */
@@ -275,8 +275,8 @@ static bool has_timed_out(const struct clients *self) {
     return self->now_us > self->read_round.begun_us + READ_TIMEOUT_US;
 }
 
-struct node_set clients_next_reads(struct clients *self, struct node_set available,
-                                   struct node_set leader) {
+struct node_set clients_begin_reads(struct clients *self, struct node_set available,
+                                    struct node_set leader) {
     /* A requested round begins, with the available clients, once a write invoked after read_due_us
      * has been acknowledged. */
     struct read_round *read_round = &self->read_round;

@@ -39,8 +39,8 @@ struct write_record {
     bool by_leader;
     bool is_after_backup; /* a restore may have removed it; see clients_roll_back() */
     bool is_lost, is_rolled_back, is_duplicated; /* already reported as such */
-    uint8_t
-        stored_count[NODES_MAX]; /* occurrences in each node's replica; see replica_comparison.h */
+    /* Occurrences in each node's replica; see replica_comparison.h. */
+    uint8_t stored_count[NODES_MAX];
 };
 
 /* Writes of one node or one client that are reported in one event. */
@@ -98,7 +98,7 @@ size_t clients_next_write(struct clients *self, uint8_t client);
 
 /* Allocates and returns a number for a write whose result is not recorded.  Returns 0 if
  * clients_read_separately() was called, or memory runs out. */
-size_t clients_spare_number(struct clients *self);
+size_t clients_allocate_spare_number(struct clients *self);
 
 /* Records the result of a client's write.  `leader` is the node that accepted it according to the
  * client, or NODE_NONE. */
@@ -106,7 +106,7 @@ void clients_complete_write(struct clients *self, uint8_t client, bool acknowled
                             uint8_t leader);
 
 /* Returns the number that `client` must look up now (see lookups.h), or 0. */
-size_t clients_next_lookup(struct clients *self, uint8_t client);
+size_t clients_begin_lookup(struct clients *self, uint8_t client);
 
 /* Records the result of a client's lookup.  `server` is the node that responded according to the
  * client, or NODE_NONE. */
@@ -133,8 +133,8 @@ void clients_read_separately(struct clients *self, struct node_set leaders);
 /* Returns the clients that must start a read now: those in the round that have neither a fresh read
  * nor one in flight.  `available` holds the clients that can read.  If it is empty, no round
  * begins.  `leader` holds the current leader. */
-struct node_set clients_next_reads(struct clients *self, struct node_set available,
-                                   struct node_set leader);
+struct node_set clients_begin_reads(struct clients *self, struct node_set available,
+                                    struct node_set leader);
 
 /* Records a number found by the client's read.  Ignores it while an older read of that client is in
  * flight, since it may come from that read. */

@@ -92,7 +92,7 @@ void instance_output_flush(struct instance_output *self) {
 }
 
 /* Returns the slot for a lock's lines, evicting the least recently used one if necessary. */
-static struct pending_line *slot_for(struct instance_output *self, const char *lock) {
+static struct pending_line *claim_slot(struct instance_output *self, const char *lock) {
     struct pending_line *oldest = self->pending;
     for (struct pending_line *pending = self->pending; pending < self->pending + WORK_LOCKS_MAX;
          pending++) {
@@ -140,7 +140,7 @@ static void report_offline(const struct instance_output *self, struct pending_li
 static void on_match(struct instance_output *self, const struct pattern_match *match) {
     struct pending_line unmerged = { .count = 0 };
     struct pending_line *pending =
-        match->kind == WORK_PIECE ? slot_for(self, match->lock) : &unmerged;
+        match->kind == WORK_PIECE ? claim_slot(self, match->lock) : &unmerged;
     if (!can_merge(&pending->match.line, &match->line)) {
         flush_pending(self, pending);
         pending->reported_us = 0;

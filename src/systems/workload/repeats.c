@@ -16,7 +16,7 @@ static bool is_continuation(const char *line) {
     return line[0] == ' ' || line[strspn(line, "}]),;^")] == '\0';
 }
 
-static struct repeated_line *slot_for(struct repeats *self, uint64_t fingerprint) {
+static struct repeated_line *claim_slot(struct repeats *self, uint64_t fingerprint) {
     struct repeated_line *oldest = self->entries;
     for (struct repeated_line *entry = self->entries; entry < self->entries + REPEATS_ENTRIES_MAX;
          entry++) {
@@ -42,7 +42,7 @@ bool repeats_add(struct repeats *self, const char *line, int64_t now_us) {
     if (is_continuation(line))
         return false;
 
-    struct repeated_line *entry = slot_for(self, hash_without_numbers(line));
+    struct repeated_line *entry = claim_slot(self, hash_without_numbers(line));
     if (entry->count >= COUNT_MIN && has_expired(entry, now_us))
         entry->count = 0;
     entry->longest_gap_us =

@@ -18,7 +18,7 @@
 #define RETRY_MAX_US (2 * US_PER_S)
 #define STATUS_RETRY_MAX_US (500 * US_PER_MS) /* a status costs less than reading all data */
 
-static struct event result_event(const struct comparison *self, uint8_t node,
+static struct event result_event(const struct replica_comparison *self, uint8_t node,
                                  enum comparison_result result, const char *reason) {
     struct event event;
     system_event_init(&event, self->clients->now_us, SYSTEM_EVENT_COMPARED, node);
@@ -29,7 +29,7 @@ static struct event result_event(const struct comparison *self, uint8_t node,
 
 /* ---- requests ---- */
 
-void comparison_request(struct comparison *self) {
+void replica_comparison_request(struct replica_comparison *self) {
     self->is_active = true;
     self->requested_us = self->clients->now_us;
     self->matched = SET_EMPTY;
@@ -39,11 +39,11 @@ void comparison_request(struct comparison *self) {
     }
 }
 
-void comparison_end_if_complete(struct comparison *self, struct node_set nodes) {
+void replica_comparison_end_if_complete(struct replica_comparison *self, struct node_set nodes) {
     self->is_active &= !set_is_empty(set_minus(nodes, self->matched));
 }
 
-static void withdraw_match(struct comparison *self, uint8_t node) {
+static void withdraw_match(struct replica_comparison *self, uint8_t node) {
     self->nodes[node].since_us = self->clients->now_us;
     if (!self->is_active || !set_has(self->matched, node))
         return;
@@ -53,7 +53,7 @@ static void withdraw_match(struct comparison *self, uint8_t node) {
     self->clients->sink->put(self->clients->sink, &event);
 }
 
-void comparison_handle_role_change(struct comparison *self, uint8_t node) {
+void replica_comparison_handle_role_change(struct replica_comparison *self, uint8_t node) {
     for (uint8_t other = 0; other < NODES_MAX; other++) {
         if (self->is_by_status)
             self->nodes[other].retry_us = 0;
@@ -62,7 +62,7 @@ void comparison_handle_role_change(struct comparison *self, uint8_t node) {
     }
 }
 
-void comparison_handle_node_down(struct comparison *self, uint8_t node) {
+void replica_comparison_handle_node_down(struct replica_comparison *self, uint8_t node) {
     self->reading = set_without(self->reading, node);
     self->finished = set_without(self->finished, node);
 }
@@ -74,7 +74,7 @@ static bool has_current_read(const struct compared_node *member) {
     return member->read.begun_us > member->since_us;
 }
 
-static void begin_read(struct comparison *self, uint8_t node) {
+static void begin_read(struct replica_comparison *self, uint8_t node) {
     struct clients *clients = self->clients;
     struct compared_node *member = &self->nodes[node];
     const size_t last_number = has_current_read(member) ? member->read.last_number : clients->count;
@@ -92,7 +92,8 @@ static void fail_read(struct replica_read *read, const char *error) {
     text_copy(read->error, sizeof read->error, error);
 }
 
-void comparison_handle_line(struct comparison *self, uint8_t node, const char *line) {
+void replica_comparison_handle_line(struct replica_comparison *self, uint8_t node,
+                                    const char *line) {
     struct replica_read *read = &self->nodes[node].read;
     char word[24] = "", rest[2] = "";
     uint64_t number;
@@ -115,7 +116,7 @@ void comparison_handle_line(struct comparison *self, uint8_t node, const char *l
     }
 }
 
-void comparison_end_read(struct comparison *self, uint8_t node, const char *error) {
+void replica_comparison_end_read(struct replica_comparison *self, uint8_t node, const char *error) {
     if (error != NULL)
         fail_read(&self->nodes[node].read, error);
     self->reading = set_without(self->reading, node);
@@ -129,7 +130,7 @@ static bool was_in_flight(const struct replica_read *read, const struct clients 
     return read->in_flight[clients->writes[number - 1].client] == number;
 }
 
-static struct event compare(const struct comparison *self, uint8_t node, uint8_t leader) {
+static struct event compare(const struct replica_comparison *self, uint8_t node, uint8_t leader) {
     const struct replica_read *read = &self->nodes[node].read;
     struct event event = result_event(self, node, COMPARISON_EQUAL, "");
     struct system_event *fields = system_event(&event);
@@ -153,7 +154,7 @@ static struct event compare(const struct comparison *self, uint8_t node, uint8_t
 
 /* Returns the leader that has most of the numbers in this read's range, or NODE_NONE if none has
  * been read since it began. */
-static uint8_t reference_for(const struct comparison *self, const struct replica_read *read,
+static uint8_t reference_for(const struct replica_comparison *self, const struct replica_read *read,
                              struct node_set leaders) {
     uint8_t best = NODE_NONE;
     size_t best_count = 0;
@@ -176,7 +177,8 @@ static uint8_t reference_for(const struct comparison *self, const struct replica
     return best;
 }
 
-static int64_t retry_delay_us(const struct comparison *self, const struct compared_node *member) {
+static int64_t retry_delay_us(const struct replica_comparison *self,
+                              const struct compared_node *member) {
     const int64_t now_us = self->clients->now_us;
     if (self->is_by_status)
         return time_min((now_us - member->since_us) / 8, STATUS_RETRY_MAX_US);
@@ -184,7 +186,7 @@ static int64_t retry_delay_us(const struct comparison *self, const struct compar
 }
 
 /* Reports the result of a finished read, unless that is out of date. */
-static void report(struct comparison *self, uint8_t node, struct node_set leaders) {
+static void report(struct replica_comparison *self, uint8_t node, struct node_set leaders) {
     struct compared_node *member = &self->nodes[node];
     const struct replica_read *read = &member->read;
     const int64_t now_us = self->clients->now_us;
@@ -218,7 +220,7 @@ static void report(struct comparison *self, uint8_t node, struct node_set leader
     self->clients->sink->put(self->clients->sink, &event);
 }
 
-static bool is_due(const struct comparison *self, uint8_t node) {
+static bool is_due(const struct replica_comparison *self, uint8_t node) {
     const struct clients *clients = self->clients;
     const int64_t since_us = time_max(self->nodes[node].since_us, self->leaderless_us);
     return !set_has(set_union(self->matched, self->reading), node) &&
@@ -227,8 +229,8 @@ static bool is_due(const struct comparison *self, uint8_t node) {
             clients->now_us >= since_us + COMPARISON_WRITE_WAIT_US);
 }
 
-struct node_set comparison_step(struct comparison *self, struct node_set readable,
-                                struct node_set leaders) {
+struct node_set replica_comparison_step(struct replica_comparison *self, struct node_set readable,
+                                        struct node_set leaders) {
     struct node_set next = SET_EMPTY;
     if (set_is_empty(leaders))
         self->leaderless_us = self->clients->now_us;

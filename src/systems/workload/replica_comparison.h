@@ -32,7 +32,7 @@ struct replica_read {
 };
 
 /* Initialize to zero, and set `clients` and `is_by_status`. */
-struct comparison {
+struct replica_comparison {
     struct clients *clients; /* borrowed; provides the writes, the time and the sink */
     bool is_by_status;       /* the clients do not run */
     bool is_active;
@@ -50,23 +50,24 @@ struct comparison {
 };
 
 /* Starts a comparison of all nodes, discarding any in progress. */
-void comparison_request(struct comparison *self);
+void replica_comparison_request(struct replica_comparison *self);
 /* Ends the comparison, and stops tracking role changes, if all `nodes` have matched. */
-void comparison_end_if_complete(struct comparison *self, struct node_set nodes);
+void replica_comparison_end_if_complete(struct replica_comparison *self, struct node_set nodes);
 /* Withdraws the match of `node` and emits an event for that.  A replication status also describes
  * the node's view of its peers, so it is withdrawn from all nodes.  Call before reporting the new
  * role. */
-void comparison_handle_role_change(struct comparison *self, uint8_t node);
+void replica_comparison_handle_role_change(struct replica_comparison *self, uint8_t node);
 /* Drops the read of a node that has gone down. */
-void comparison_handle_node_down(struct comparison *self, uint8_t node);
+void replica_comparison_handle_node_down(struct replica_comparison *self, uint8_t node);
 
 /* Handles a line printed by the `replica` command. */
-void comparison_handle_line(struct comparison *self, uint8_t node, const char *line);
+void replica_comparison_handle_line(struct replica_comparison *self, uint8_t node,
+                                    const char *line);
 /* Ends a read.  `error` is NULL if the `replica` command succeeded. */
-void comparison_end_read(struct comparison *self, uint8_t node, const char *error);
+void replica_comparison_end_read(struct replica_comparison *self, uint8_t node, const char *error);
 
 /* Emits at most one SYSTEM_EVENT_COMPARED per node, and returns the nodes that must start a read
  * now.  `leaders` holds the leader, or all primaries of a multi-primary system.  It is empty if
  * there is no leader or there are competing leaders. */
-struct node_set comparison_step(struct comparison *self, struct node_set readable,
-                                struct node_set leaders);
+struct node_set replica_comparison_step(struct replica_comparison *self, struct node_set readable,
+                                        struct node_set leaders);

@@ -52,7 +52,7 @@ void workload_init(struct workload *self, struct members *members,
     self->comparison.clients = &self->clients;
     self->comparison.is_by_status = setup_checks_status_only(self->setup);
     if (self->comparison.is_by_status)
-        comparison_request(&self->comparison); /* the start depends on it */
+        replica_comparison_request(&self->comparison); /* the start depends on it */
     self->clients.stores_nothing = self->setup->stores_nothing;
     self->clients.is_multi_primary = header_is_multi_primary(&self->host->header);
 }
@@ -70,7 +70,7 @@ static struct clients *clients_of(struct workload *self) {
 
 static struct node_set data_members(const struct host *host) {
     struct node_set found = SET_EMPTY;
-    for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
+    for (uint8_t id = 0; id < host->header.cluster.node_count; id++) {
         if (health_role_holds_data(host->node[id].reported.role))
             found = set_with(found, id);
     }
@@ -80,13 +80,13 @@ static struct node_set data_members(const struct host *host) {
 
 void workload_handle_node_down(struct workload *self, uint8_t id) {
     clients_handle_node_down(clients_of(self), id);
-    comparison_handle_node_down(&self->comparison, id);
+    replica_comparison_handle_node_down(&self->comparison, id);
     lag_meter_record(&self->lag_meter, id, (struct lag_report){}, self->clients.now_us);
     self->client_error[id][0] = '\0';
 
     const struct host *host = self->host;
     struct node_set live = SET_EMPTY;
-    for (uint8_t node = 0; node < host->header.elect.nodes; node++)
+    for (uint8_t node = 0; node < host->header.cluster.node_count; node++)
         live = host->sim.network.node[node].alive ? set_with(live, node) : live;
     const struct node_set store = header_store_nodes(&host->header);
     rollback_handle_stop(&self->rollback, set_is_empty(store) ? data_members(host) : store, live);
@@ -121,7 +121,7 @@ static void roll_back_consumed(struct workload *self) {
 void workload_handle_restart(struct workload *self, uint8_t id, struct job_history *jobs) {
     struct network *network = &self->host->sim.network;
     struct node_set to_restore = SET_EMPTY;
-    for (uint8_t node = 0; node < network->config.nodes; node++)
+    for (uint8_t node = 0; node < network->config.node_count; node++)
         to_restore = network->node[node].is_restored ? set_with(to_restore, node) : to_restore;
     if (!rollback_handle_start(&self->rollback, id, to_restore, network->now_us))
         return;
@@ -240,11 +240,11 @@ bool workload_handle_node_line(struct workload *self, uint8_t id, const char *li
     } else if (text_starts_with(line, "found ")) {
         handle_found(self, id, line + strlen("found "));
     } else if (text_starts_with(line, "replica-line ")) {
-        comparison_handle_line(&self->comparison, id, line + strlen("replica-line "));
+        replica_comparison_handle_line(&self->comparison, id, line + strlen("replica-line "));
     } else if (text_starts_with(line, "replica-fails ")) {
-        comparison_end_read(&self->comparison, id, line + strlen("replica-fails "));
+        replica_comparison_end_read(&self->comparison, id, line + strlen("replica-fails "));
     } else if (text_equal(line, "replica-done")) {
-        comparison_end_read(&self->comparison, id, NULL);
+        replica_comparison_end_read(&self->comparison, id, NULL);
     } else {
         return workload_handle_client_line(self, id, line);
     }
@@ -279,7 +279,7 @@ static void drive_fresh_client(struct workload *self) {
         return;
 
     self->fresh_client_us = now_us;
-    const size_t number = clients_spare_number(clients_of(self));
+    const size_t number = clients_allocate_spare_number(clients_of(self));
     if (number != 0)
         members_send(self->members, CLIENT_EXTERNAL, text_temp("fresh-client %zu", number));
 }
@@ -297,7 +297,7 @@ void workload_drive_client(struct workload *self, uint8_t client, bool is_ready)
     if (!is_ready || !self->setup->has_lookups)
         return;
 
-    const size_t to_look_up = clients_next_lookup(&self->clients, client);
+    const size_t to_look_up = clients_begin_lookup(&self->clients, client);
     if (to_look_up != 0)
         members_send(self->members, client, text_temp("lookup %zu", to_look_up));
 }
@@ -331,7 +331,7 @@ static uint8_t failing_client(const struct workload *self) {
 }
 
 struct node_set workload_pending_statuses(const struct workload *self) {
-    const struct comparison *comparison = &self->comparison;
+    const struct replica_comparison *comparison = &self->comparison;
     return comparison->is_by_status && comparison->is_active
                ? set_minus(data_members(self->host), comparison->matched)
                : SET_EMPTY;
@@ -376,7 +376,7 @@ uint8_t workload_describe_startup_delay(const struct workload *self, struct text
 
 /* ---- comparing replicas ---- */
 
-static struct comparison *comparison_of(struct workload *self) {
+static struct replica_comparison *comparison_of(struct workload *self) {
     (void)clients_of(self);
     return &self->comparison;
 }
@@ -399,7 +399,7 @@ static struct node_set reference_leaders(const struct host *host) {
     if (set_count(query_distinct_leaders(host)) == 1)
         return leaders;
 
-    for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
+    for (uint8_t id = 0; id < host->header.cluster.node_count; id++) {
         if (set_has(leaders, id) && set_is_empty(majority_side_of(host, id)))
             leaders = set_without(leaders, id);
     }
@@ -409,11 +409,11 @@ static struct node_set reference_leaders(const struct host *host) {
 
 void workload_request_comparison(struct workload *self) {
     if (self->setup->compares_members)
-        comparison_request(comparison_of(self));
+        replica_comparison_request(comparison_of(self));
 }
 
 void workload_handle_role_change(struct workload *self, uint8_t id) {
-    comparison_handle_role_change(comparison_of(self), id);
+    replica_comparison_handle_role_change(comparison_of(self), id);
 }
 
 void workload_tick_comparison(struct workload *self) {
@@ -422,10 +422,10 @@ void workload_tick_comparison(struct workload *self) {
         set_union(query_without_role(host), query_with_role(host, ROLE_NAME_EXITED));
     const struct node_set readable =
         set_minus(set_intersect(data_members(host), query_running(host)), silent);
-    const struct node_set reads = comparison_step(comparison_of(self), readable,
-                                                  set_intersect(reference_leaders(host), readable));
+    const struct node_set reads = replica_comparison_step(
+        comparison_of(self), readable, set_intersect(reference_leaders(host), readable));
 
-    for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
+    for (uint8_t id = 0; id < host->header.cluster.node_count; id++) {
         if (set_has(reads, id))
             members_send(self->members, id, "replica");
     }
@@ -449,9 +449,9 @@ void workload_emit_lags(struct workload *self) {
     struct network *network = &self->host->sim.network;
     /* This includes the nodes that are down, but they have no position. */
     const struct node_set paused =
-        set_minus(set_all(self->host->header.elect.nodes), query_running(self->host));
+        set_minus(set_all(self->host->header.cluster.node_count), query_running(self->host));
 
-    for (uint8_t id = 0; id < self->host->header.elect.nodes; id++) {
+    for (uint8_t id = 0; id < self->host->header.cluster.node_count; id++) {
         const struct lag lag = lag_meter_measure(&self->lag_meter, id, paused, network->now_us);
         struct lag *emitted = &self->emitted_lag[id];
         if (lag.status == emitted->status && lag.since_us == emitted->since_us)
@@ -476,7 +476,7 @@ void workload_handle_command(struct workload *self, const struct command *comman
     const enum system_command_kind kind = system_command_kind(command);
     self->is_read_forced |= kind == SYSTEM_COMMAND_READ;
     if (command_disturbs(command))
-        comparison_end_if_complete(&self->comparison, data_members(self->host));
+        replica_comparison_end_if_complete(&self->comparison, data_members(self->host));
 
     if (kind == SYSTEM_COMMAND_READ)
         clients_request_read_without_fault(clients_of(self));
@@ -531,8 +531,8 @@ static struct node_set readers(const struct workload *self) {
     return set_minus(available, idle);
 }
 
-struct node_set workload_next_reads(struct workload *self) {
-    return clients_next_reads(clients_of(self), readers(self), query_leaders(self->host));
+struct node_set workload_begin_reads(struct workload *self) {
+    return clients_begin_reads(clients_of(self), readers(self), query_leaders(self->host));
 }
 
 void workload_describe_read_delay(const struct workload *self, struct text *out) {

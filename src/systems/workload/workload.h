@@ -27,7 +27,7 @@ struct workload {
     struct members *members;
     const struct virtual_network *network;
     struct clients clients;
-    struct comparison comparison;
+    struct replica_comparison comparison;
     struct lag_meter lag_meter;
     struct rollback rollback;
     int64_t consumed_bytes; /* see workload_handle_backup() */
@@ -104,7 +104,7 @@ void workload_read_leaders_separately(struct workload *self);
 struct node_set workload_separated_leaders(const struct workload *self);
 
 /* Returns the nodes that must be sent the request `read` now. */
-struct node_set workload_next_reads(struct workload *self);
+struct node_set workload_begin_reads(struct workload *self);
 
 /* Appends why the clients have not read back yet. */
 void workload_describe_read_delay(const struct workload *self, struct text *out);

@@ -42,7 +42,7 @@ void key_select(struct dashboard *d) {
     if (dashboard_is_home(d) && (down != 0 || right != 0))
         select_towards(d, down, right);
     else
-        key_to_node(d, &d->selected_node);
+        key_select_node(d, &d->selected_node);
 }
 
 void key_toggle_page(struct dashboard *d) {

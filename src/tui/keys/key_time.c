@@ -67,7 +67,7 @@ void key_pause(struct dashboard *d) {
         dashboard_update_view(d);
     } else if (d->lesson.has_paused_clock) {
         status_message_error(d, PAUSED_BY_LESSON);
-    } else if (dashboard_may_act(d)) {
+    } else if (dashboard_require_writable(d)) {
         speed_set_paused(d, !d->is_paused);
         if (d->is_paused && d->session->header.subject->runs_in_real_time)
             status_message_info(
@@ -85,7 +85,7 @@ void key_step(struct dashboard *d) {
         status_message_error(d, "this cluster can be stepped only through its past: , goes back");
     } else if (d->lesson.has_paused_clock && !runner_page_has_key(&d->session->runner, ".")) {
         status_message_error(d, PAUSED_BY_LESSON);
-    } else if (dashboard_may_act(d)) {
+    } else if (dashboard_require_writable(d)) {
         if (d->is_paused)
             engine_run_for(&d->session->engine, speed_step_us(d));
         else

@@ -16,7 +16,7 @@
 #include "tui/model/playback.h"
 
 bool action_prepare(struct dashboard *d) {
-    if (!dashboard_may_act(d))
+    if (!dashboard_require_writable(d))
         return false;
 
     if (d->playhead->is_past)

@@ -11,7 +11,7 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/quorum.h"
 #include "core/election/timers.h"
 #include "core/network/network.h"
@@ -52,12 +52,13 @@ static void add_row(struct command_log *self, int64_t t_us, enum command_log_kin
  * The bound is the recovery time limit, or a generous guess for real-time subjects.  With
  * QUORUM_ACTIVE, it also includes the time for all nodes to join the membership. */
 static struct short_text expectation_timeout(const struct state *state, int64_t took_us) {
-    const struct elect_config *elect = &state->elect;
-    const struct timers *timers = &elect->timers;
+    const struct cluster_config *cluster = &state->cluster;
+    const struct timers *timers = &cluster->timers;
     int64_t us = state->subject->runs_in_real_time ? 20 * timers->vote_timeout_us
                                                    : timers_recovery_us(timers);
-    if (elect->policy == QUORUM_ACTIVE)
-        us += timers_join_delay_us(timers) + elect->nodes * timers_membership_delay_us(timers);
+    if (cluster->policy == QUORUM_ACTIVE)
+        us +=
+            timers_join_delay_us(timers) + cluster->node_count * timers_membership_delay_us(timers);
 
     return short_duration((time_max(us, took_us) / US_PER_S + 1) * US_PER_S);
 }
@@ -99,10 +100,10 @@ static void add_incident(struct command_log *self, const struct incident *incide
 
         /* Without a quorum the leader may only have outlasted a competing leader, so expect nothing
          * then. */
-        if (step->kind == INCIDENT_STILL_LEAD && state->elect.policy != QUORUM_NONE)
+        if (step->kind == INCIDENT_STILL_LEAD && state->cluster.policy != QUORUM_NONE)
             add_row(self, state->now_us, LOGGED_STABLE,
                     text_temp("expect stable for %s",
-                              short_duration(state->elect.timers.lease_us).data));
+                              short_duration(state->cluster.timers.lease_us).data));
     }
 }
 
@@ -178,7 +179,7 @@ static struct cuts cuts_before(const struct command_log *self, int end, uint8_t 
  * no link was cut before that row, uses a single `heal`. */
 static int heal(const struct command_log *self, int fault, const struct state *state,
                 struct command *out) {
-    const struct cuts all_before = cuts_before(self, fault, state->elect.nodes);
+    const struct cuts all_before = cuts_before(self, fault, state->cluster.node_count);
     const struct cuts before = cuts_if_plugged(&all_before), now = cuts_if_plugged(&state->cuts);
     int count = 0;
     /* A heal without a link heals all links.  It is needed only if a link is cut now. */
@@ -186,8 +187,8 @@ static int heal(const struct command_log *self, int fault, const struct state *s
     if (!cuts_any(&all_before) && set_is_empty(state->obstructed))
         return cuts_any(&now);
 
-    for (uint8_t x = 0; x < state->elect.nodes; x++) {
-        for (uint8_t y = (uint8_t)(x + 1); y < state->elect.nodes; y++) {
+    for (uint8_t x = 0; x < state->cluster.node_count; x++) {
+        for (uint8_t y = (uint8_t)(x + 1); y < state->cluster.node_count; y++) {
             const bool forward = !cuts_can_reach(&now, x, y) && cuts_can_reach(&before, x, y);
             const bool backward = !cuts_can_reach(&now, y, x) && cuts_can_reach(&before, y, x);
             if (!forward && !backward)
@@ -291,8 +292,8 @@ int command_log_find_repair(const struct command_log *self, const struct state *
 static const char *guarantee_prefix(const struct command_log *self,
                                     const struct trace_header *header, int end,
                                     const struct cuts *cuts) {
-    const struct timers *timers = &header->elect.timers;
-    if (header->elect.broken_rules.bits != 0 || header->engine == ENGINE_CHECK ||
+    const struct timers *timers = &header->cluster.timers;
+    if (header->cluster.broken_rules.bits != 0 || header->engine == ENGINE_CHECK ||
         timers_first_violation(timers) != INEQUALITY_COUNT)
         return NOT_GUARANTEED;
 
@@ -316,10 +317,10 @@ static void write_outcome(const struct command_log *self, int i, const struct tr
     while (next < self->count && self->rows[next].kind != LOGGED_COMMAND)
         next++;
     if (row->kind == LOGGED_STABLE && next < self->count &&
-        self->rows[next].t_us <= row->t_us + header->elect.timers.lease_us)
+        self->rows[next].t_us <= row->t_us + header->cluster.timers.lease_us)
         return;
 
-    const struct cuts cuts = cuts_before(self, i, header->elect.nodes);
+    const struct cuts cuts = cuts_before(self, i, header->cluster.node_count);
     print(out, "%s+0s %s\n", guarantee_prefix(self, header, i, &cuts), row->text);
 }
 
@@ -400,11 +401,11 @@ static const char *comment_prefix(const struct command_log_row *row) {
  * a quorum, and otherwise no leader. */
 static void write_end(const struct command_log *self, const struct state *state,
                       const struct trace_header *header, FILE *out) {
-    const enum quorum_policy policy = header->elect.policy;
+    const enum quorum_policy policy = header->cluster.policy;
     const struct node_set running = state_running(state);
     struct node_set group = SET_EMPTY;
 
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         const struct node_set mutual = set_intersect(cuts_two_way_peers(&state->cuts, i), running);
         if (set_has(running, i) && set_count(mutual) > set_count(group))
             group = mutual;
@@ -412,7 +413,7 @@ static void write_end(const struct command_log *self, const struct state *state,
 
     /* Use the running nodes as the membership, which only QUORUM_ACTIVE needs. */
     const bool quorum = !set_is_empty(group) &&
-                        quorum_reached(policy, state->elect.nodes, state_live(state), group);
+                        quorum_reached(policy, state->cluster.node_count, state_live(state), group);
     const char *among =
         quorum && !set_equal(group, running) ? text_temp(" in %s", short_set(group).data) : "";
 

@@ -66,7 +66,8 @@ static bool equals_main(const struct dashboard *d, const struct settings *overri
         return text_equal(overrides->programs.command, main_header->programs.command);
 
     return overrides->specified_mask == SETTING_BIT(QUORUM) &&
-           main_header->subject->has_known_rules && overrides->quorum == main_header->elect.policy;
+           main_header->subject->has_known_rules &&
+           overrides->quorum == main_header->cluster.policy;
 }
 
 bool compare_mode_toggle(struct dashboard *d) {
@@ -92,7 +93,7 @@ bool compare_mode_toggle(struct dashboard *d) {
          * QUORUM_ACTIVE. */
         overrides.specified_mask =
             subject->has_known_rules ? SETTING_BIT(QUORUM) : SETTING_BIT(PROGRAM);
-        overrides.quorum = main_header->elect.policy == QUORUM_NONE ? QUORUM_ACTIVE : QUORUM_NONE;
+        overrides.quorum = main_header->cluster.policy == QUORUM_NONE ? QUORUM_ACTIVE : QUORUM_NONE;
         compare_mode_open(d, &overrides);
     }
 

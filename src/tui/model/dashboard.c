@@ -23,7 +23,7 @@ bool dashboard_has_logs(const struct dashboard *d) {
     return subject_node_appearance(d->view->state, d->selected_node, d->now_us).log_name != NULL;
 }
 
-bool dashboard_may_act(struct dashboard *d) {
+bool dashboard_require_writable(struct dashboard *d) {
     /* Reject an action whose effect the user could not see. */
     const char *reason =
         d->is_too_small ? "not done: the window is too small" : dashboard_readonly_reason(d);

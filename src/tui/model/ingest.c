@@ -36,7 +36,7 @@ static bool consume_event(struct dashboard *d) {
         /* Do not announce expectations while a trace is being loaded. */
         if (event.kind == EVENT_EXPECT && !d->is_loading) {
             struct text statement = text_local(2 * EVENT_TEXT_BYTES);
-            event_append_statement(event.statement, &d->session->header.elect.timers, &statement);
+            event_append_statement(event.statement, &d->session->header.cluster.timers, &statement);
 
             if (!event.met)
                 status_message_error(d, "not met: %s", statement.data);

@@ -112,7 +112,7 @@ bool journal_replay_step(struct dashboard *d, int64_t *until_us) {
     const int64_t now_us = d->present_us, due_us = runner->done_us + entry->delay_us;
     *until_us = time_min(now_us + US_PER_MS, now_us < entry->t_us ? entry->t_us : TIME_NEVER);
     if (runner->line_index < entry->line_index)
-        return now_us < entry->t_us + timers_recovery_us(&d->session->header.elect.timers);
+        return now_us < entry->t_us + timers_recovery_us(&d->session->header.cluster.timers);
     if (runner->line_index == entry->line_index && now_us < due_us) {
         *until_us = page.is_automatic ? time_min(*until_us, due_us) : due_us;
         return true;

@@ -83,7 +83,8 @@ static void adapt_to_example(struct settings *settings, const struct scenario *s
     const struct settings *header = &scenario->settings;
     /* A dummy header with the maximum number of nodes, so that only the subject can make a line
      * unsupported. */
-    struct trace_header run = { .subject = subject_select(settings), .elect.nodes = NODES_MAX };
+    struct trace_header run = { .subject = subject_select(settings),
+                                .cluster.node_count = NODES_MAX };
     const struct subject_tui *tui = subject_tui_of(run.subject);
     if (tui->fill_most_capable_header != NULL)
         tui->fill_most_capable_header(&run);
@@ -285,14 +286,14 @@ static bool start_run(struct dashboard *d, const struct next_run *before) {
 }
 
 /* Returns true if the run may be replaced.  Shows an error for a recording or --readonly. */
-static bool may_replace_run(struct dashboard *d) {
+static bool require_replaceable_run(struct dashboard *d) {
     if (d->next_run->command_line->is_replay)
         return status_message_error(d, "this is a recording: ringleader SCENARIO");
-    return !d->is_readonly || dashboard_may_act(d);
+    return !d->is_readonly || dashboard_require_writable(d);
 }
 
 bool next_run_open(struct dashboard *d, const char *name) {
-    if (!may_replace_run(d) || !scenario_control_check_name(d, name))
+    if (!require_replaceable_run(d) || !scenario_control_check_name(d, name))
         return false;
     const struct next_run before = *d->next_run;
     choose_example(d->next_run, name);
@@ -304,7 +305,7 @@ bool next_run_restart(struct dashboard *d, const struct settings *overrides) {
     /* d->started keeps its scenario after it ends, so check that it is still running. */
     const bool is_running_scenario =
         d->started.scenario != NULL && dashboard_is_running_scenario(d);
-    if (!may_replace_run(d))
+    if (!require_replaceable_run(d))
         return false;
     if (!is_running_scenario && next_run_source(next) != NULL &&
         text_equal(next_run_source(next), "-"))

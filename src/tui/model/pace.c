@@ -19,7 +19,7 @@ enum { NORMAL = 1000, DOUBLE_SPEED = 2000 }; /* permille of real time */
  * Without a reachable quorum, only the first attempt is slowed, until its message is lost. */
 static bool is_worth_showing(const struct state *state, uint8_t node, int64_t begin_us,
                              int64_t now_us) {
-    const struct timers *timers = &state->elect.timers;
+    const struct timers *timers = &state->cluster.timers;
     const struct node_set leaders = state_leaders(state, now_us);
     const struct node_set reached = state_component(state, node);
     if (!set_is_empty(set_intersect(leaders, reached)))
@@ -39,7 +39,7 @@ static bool is_worth_showing(const struct state *state, uint8_t node, int64_t be
 /* Returns whether an election worth showing is under way: there is a candidate or pre-candidate,
  * or a pre-vote, a release or a new leader's first heartbeat is in flight. */
 static bool is_election_running(const struct state *state, int64_t now_us) {
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         const enum node_status status = state_status(state, i, now_us);
         if ((status == STATUS_PRE_CANDIDATE || status == STATUS_CANDIDATE) &&
             is_worth_showing(state, i, state->node[i].last_attempt_us, now_us))
@@ -49,7 +49,7 @@ static bool is_election_running(const struct state *state, int64_t now_us) {
     for (int i = 0; i < state->in_flight_count; i++) {
         const struct state_message *flight = &state->in_flight[i];
         /* Skip a message that has arrived, or that has no node as its origin. */
-        if (flight->due_us <= now_us || flight->origin >= state->elect.nodes)
+        if (flight->due_us <= now_us || flight->origin >= state->cluster.node_count)
             continue;
 
         const struct state_node *origin = &state->node[flight->origin];
@@ -72,13 +72,13 @@ static bool is_election_running(const struct state *state, int64_t now_us) {
  * that is more than a hop overdue is ignored. */
 static int64_t next_pre_vote_us(const struct state *state, int64_t now_us) {
     int64_t next_us = TIME_NEVER;
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         const struct state_node *node = &state->node[i];
         if (!node->live || node->paused || node->role != ROLE_FOLLOWER)
             continue;
 
         const int64_t due_us = time_max(state_next_pre_vote_us(state, i), node->changed_us);
-        if (due_us + state->elect.timers.hop_us <= now_us || due_us >= next_us)
+        if (due_us + state->cluster.timers.hop_us <= now_us || due_us >= next_us)
             continue;
         if (is_worth_showing(state, i, due_us, due_us))
             next_us = due_us;
@@ -99,13 +99,13 @@ static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uin
         time_plus(time_max(now.since_us, state->disturbed_us),
                   set_is_empty(now.leaders) ? NO_LEADER_US : UNREACHABLE_LEADER_US);
     bool waiting = false;
-    for (uint8_t i = 0; i < state->elect.nodes && now_us <= until_us; i++)
+    for (uint8_t i = 0; i < state->cluster.node_count && now_us <= until_us; i++)
         waiting |= set_has(state_running(state), i) &&
                    set_is_empty(set_intersect(now.leaders, state_component(state, i)));
 
     for (int i = 0; i < state->in_flight_count; i++) {
         const struct state_message *flight = &state->in_flight[i];
-        if (flight->due_us <= now_us || flight->from >= state->elect.nodes)
+        if (flight->due_us <= now_us || flight->from >= state->cluster.node_count)
             continue;
 
         const struct state_node *from = &state->node[flight->from], *to = &state->node[flight->to];
@@ -122,7 +122,7 @@ static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uin
 
 struct pace pace_compute(const struct state *state, int64_t now_us, bool may_speed_up,
                          int64_t hop_real_us) {
-    const int64_t hop_us = state->elect.timers.hop_us;
+    const int64_t hop_us = state->cluster.timers.hop_us;
     /* The minimum speed assumes PACE_HOP_US, and is lower for longer hops. */
     const int64_t slowest = (int64_t)SPEED_MIN_PERMILLE * PACE_HOP_US / hop_real_us;
     /* At this speed a hop takes hop_real_us.  It is clamped to [slowest, NORMAL]. */

@@ -46,7 +46,7 @@ void playback_advance(struct dashboard *d) {
         /* A breakpoint needs steps of 1 ms; automatic speed needs a quarter of a hop. */
         const uint32_t permille = speed_current_permille(d);
         const int64_t fine_us =
-            d->breakpoint.is_armed ? 0 : d->view->header.elect.timers.hop_us / 4;
+            d->breakpoint.is_armed ? 0 : d->view->header.cluster.timers.hop_us / 4;
         /* step_us is the real time for one step, of at least 1 ms of cluster time, at this
          * speed. */
         int64_t step_us = real_us;

@@ -40,7 +40,7 @@ static int64_t shown_hop_us(const struct dashboard *d, const struct state *state
 
     const bool is_awaited = state->elections == 0 || d->pending.count > 0;
     return time_min(PACE_HOP_US,
-                    (is_awaited ? PACE_QUICK_ROUND_US : PACE_ROUND_US) / state->elect.nodes);
+                    (is_awaited ? PACE_QUICK_ROUND_US : PACE_ROUND_US) / state->cluster.node_count);
 }
 
 static struct pace automatic_pace(const struct dashboard *d, const struct state *state,
@@ -105,7 +105,7 @@ void speed_update(struct dashboard *d) {
 }
 
 void speed_set(struct dashboard *d, uint32_t permille) {
-    if (!d->playhead->is_past && !dashboard_may_act(d))
+    if (!d->playhead->is_past && !dashboard_require_writable(d))
         return; /* playback is allowed even with --readonly */
     /* A real-time run allows only a fixed playback speed. */
     if (runs_in_real_time(d) && (permille == 0 || !d->playhead->is_past)) {
@@ -156,7 +156,7 @@ void speed_set_paused(struct dashboard *d, bool paused) {
 
 int64_t speed_step_us(const struct dashboard *d) {
     const struct state *state = d->view->state;
-    const int64_t hop_us = state->elect.timers.hop_us;
+    const int64_t hop_us = state->cluster.timers.hop_us;
     const struct pace pace = automatic_pace(d, state, d->now_us, true);
     /* The pace exceeds real time only in a long leaderless wait, which ends at change_us. */
     if (pace.speed_permille > 1000)
@@ -177,6 +177,6 @@ int64_t speed_step_us(const struct dashboard *d) {
     }
 
     /* The time of the next heartbeat.  The leader voted for itself when it sent the last one. */
-    const int64_t heartbeat_us = state->node[leader].voted_us + state->elect.timers.heartbeat_us;
+    const int64_t heartbeat_us = state->node[leader].voted_us + state->cluster.timers.heartbeat_us;
     return time_max(hop_us, heartbeat_us + hop_us / 2 - d->now_us);
 }

@@ -3,7 +3,7 @@
 
 #include "core/base/node.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/quorum.h"
 #include "core/scenario/statement.h"
 #include "core/trace/command.h"
@@ -90,7 +90,7 @@ struct node_set targets_minority(const struct dashboard *d) {
     if (tui->choose_targets != NULL)
         return tui->choose_targets(state, d->now_us, d->selected_node).minority;
 
-    const struct elect_config *elect = &state->elect;
+    const struct cluster_config *cluster = &state->cluster;
     const uint8_t leader = state_leader(state, d->now_us);
     const uint8_t first = leader != NODE_NONE ? leader : d->selected_node;
 
@@ -101,12 +101,12 @@ struct node_set targets_minority(const struct dashboard *d) {
     struct node_set side = set_of(first);
 
     /* Add them in ring order while the remaining live nodes are still a quorum. */
-    for (uint8_t node = elect->next[first]; node != first; node = elect->next[node]) {
+    for (uint8_t node = cluster->next[first]; node != first; node = cluster->next[node]) {
         if (!set_has(minority, node))
             continue;
 
         const struct node_set rest = set_minus(live, set_with(side, node));
-        if (!quorum_reached(elect->policy, elect->nodes, live, rest))
+        if (!quorum_reached(cluster->policy, cluster->node_count, live, rest))
             break;
         side = set_with(side, node);
     }

@@ -65,8 +65,9 @@ static bool spans_all_lanes(const struct event *event) {
 static void add_mark(struct diagram *self, const struct state *state, const struct event *event,
                      size_t number) {
     /* NODE_NONE makes it a line across all lanes. */
-    const uint8_t node =
-        !spans_all_lanes(event) && event->node < state->elect.nodes ? event->node : NODE_NONE;
+    const uint8_t node = !spans_all_lanes(event) && event->node < state->cluster.node_count
+                             ? event->node
+                             : NODE_NONE;
     struct glyph glyph = subject_glyph(state->subject, event);
     if (!spans_all_lanes(event) && glyph.weight == 0)
         return;
@@ -84,7 +85,7 @@ static int fill_rows(struct diagram *self, const struct state *state, int row, i
     for (; row < self->rows && self->top_us + (row + 1) * self->row_us <= t_us; row++) {
         /* Take the row's last microsecond; nothing is known after now_us. */
         const int64_t at_us = time_min(self->top_us + (row + 1) * self->row_us - 1, self->now_us);
-        for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        for (uint8_t i = 0; i < state->cluster.node_count; i++) {
             self->cell[i][row].status = subject_node_appearance(state, i, at_us).status;
             self->cell[i][row].has_active_vote =
                 state->node[i].live && at_us < state->node[i].vote_until_us;
@@ -136,7 +137,8 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     for (struct arrow *arrow = self->arrows; arrow < self->arrows + self->arrow_count; arrow++) {
         if (arrow->outcome != ARROW_IN_FLIGHT)
             continue;
-        arrow->end_us = time_max(arrow->sent.sent_us + state.elect.timers.hop_us, self->now_us + 1);
+        arrow->end_us =
+            time_max(arrow->sent.sent_us + state.cluster.timers.hop_us, self->now_us + 1);
     }
 }
 

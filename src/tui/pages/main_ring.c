@@ -74,7 +74,7 @@ static void draw_cut(const struct scene *self, int place, bool forward_ok, bool 
 void main_ring_draw_links(const struct scene *self) {
     const struct ring_layout *layout = &self->layout;
     for (uint8_t node = 0; node < self->view->node_count; node++) {
-        const uint8_t next = self->view->header.elect.next[node];
+        const uint8_t next = self->view->header.cluster.next[node];
         const int place = scene_place(self, node);
 
         /* The state has the actual cuts; self->cuts is the dialog's preview. */
@@ -134,7 +134,7 @@ static void choose_route(const struct scene *self, const struct state_message *f
     /* A bit for the link from each place, set if it is cut in that direction. */
     unsigned cut_forward = 0, cut_back = 0;
     for (uint8_t node = 0; node < layout->nodes; node++) {
-        const uint8_t next = self->view->header.elect.next[node];
+        const uint8_t next = self->view->header.cluster.next[node];
         if (!state_reaches(self->state, node, next))
             cut_forward |= 1u << scene_place(self, node);
         if (!state_reaches(self->state, next, node))
@@ -165,7 +165,7 @@ static bool is_behind_another(const struct state *state, const struct state_mess
 static bool is_on_cut_link(const struct scene *self, struct ring_layout_cell at) {
     const struct ring_layout *layout = &self->layout;
     for (uint8_t node = 0; node < layout->nodes; node++) {
-        const uint8_t next = self->view->header.elect.next[node];
+        const uint8_t next = self->view->header.cluster.next[node];
         const int place = scene_place(self, node);
         const struct ring_layout_cell symbol = layout->path[layout->cut_index[place]];
         if (state_reaches(self->state, node, next) || state_reaches(self->state, next, node) ||
@@ -188,7 +188,7 @@ static bool place_message(const struct scene *self, const struct state_message *
                           enum drop_reason reason, struct ring_message *out) {
     const int64_t transit_us = flight->due_us - flight->sent_us;
     const int64_t elapsed_us = self->now_us - flight->sent_us;
-    const int64_t hop_us = self->view->header.elect.timers.hop_us,
+    const int64_t hop_us = self->view->header.cluster.timers.hop_us,
                   speed = speed_current_permille(self->d);
     /* A hop takes less than READABLE_US of real time. */
     const bool too_fast =

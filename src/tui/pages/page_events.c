@@ -41,7 +41,7 @@ static void append_line(const struct view *view, const struct view_line *line, s
     if (leads != NULL && event->kind == EVENT_ROLE && event->role == ROLE_LEADER) {
         text_appendf(out, "%s %s", node_name(event->node), leads);
     } else if (event->kind != EVENT_SEND) {
-        event_describe(event, &view->header.elect, out);
+        event_describe(event, &view->header.cluster, out);
     } else {
         event_describe_broadcast(event, line->to, view->state, out);
     }
@@ -192,7 +192,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
             filtered ? touch_adapt_hint("no line contains this; Esc shows all again").data
                      : "nothing has happened yet");
     if (search_is_open_on(d, &events_page))
-        line_draw(&scroll_state->search, '/', LINE_NO_ERROR, layout->message, cells);
+        line_editor_draw(&scroll_state->search, '/', LINE_NO_ERROR, layout->message, cells);
 }
 
 static void describe_for_screen_reader(const struct dashboard *d, struct text *out) {

@@ -227,7 +227,7 @@ static void toggle_rule(struct dashboard *d) {
 }
 
 /* Returns true if an event is being explained; otherwise shows an error. */
-static bool has_event(struct dashboard *d) {
+static bool require_event(struct dashboard *d) {
     if (!explains_events(d))
         return status_message_error(d,
                                     "the events of a real system are not explained; e lists them");
@@ -243,7 +243,7 @@ static void step_event(struct dashboard *d) {
     const enum explanation_filter steps = d->last_key == ',' || d->last_key == '.'
                                               ? EXPLANATION_FILTER_ALL
                                               : EXPLANATION_FILTER_NOTABLE;
-    if (!has_event(d))
+    if (!require_event(d))
         return;
 
     /* A forward search includes its start, so begin one later.  The search may go past the
@@ -261,12 +261,12 @@ static void step_event(struct dashboard *d) {
 
 static void step_node(struct dashboard *d) {
     uint8_t node = d->selected_node;
-    if (key_to_node(d, &node))
+    if (key_select_node(d, &node))
         explain_node(d, node);
 }
 
 static void seek_to_event(struct dashboard *d) {
-    if (!has_event(d))
+    if (!require_event(d))
         return;
     page_close_overlays(d);
     playback_seek(d, dashboard_event(d, state.number).t_us);

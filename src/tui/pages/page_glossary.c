@@ -94,7 +94,7 @@ static void add_properties(const struct dashboard *d, struct help *help) {
         else if (unchecked.reason[i] != UNCHECKED_NONE)
             add_entry(help, "not checked", STYLE_DIM,
                       text_temp("%s: %s", title, unchecked_text(&unchecked, unchecked.reason[i])));
-        else if (property_applies(i, header->subject, header->elect.policy))
+        else if (property_applies(i, header->subject, header->cluster.policy))
             add_entry(help, "holds so far", STYLE_GOOD, title);
     }
 }
@@ -150,7 +150,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     enum { TITLE_COL = 3 };
     static const char prompt[] = "glossary /";
-    const struct line *search = &page_sheet_state(d, &glossary_page)->search;
+    const struct line_editor *search = &page_sheet_state(d, &glossary_page)->search;
     const bool typing = search_is_open_on(d, &glossary_page), searching = search->length > 0;
     struct sheet sheet = {
         .title = typing || searching ? text_temp("%s%s", prompt, search->text) : "glossary",
@@ -168,7 +168,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
 bool glossary_open(struct dashboard *d, const char *search) {
     page_open(d, &glossary_page);
-    line_set(&page_sheet_state(d, &glossary_page)->search, search);
+    line_editor_set(&page_sheet_state(d, &glossary_page)->search, search);
     return true;
 }
 

@@ -32,7 +32,7 @@ static struct {
     char title[MENU_COLS];
     menu_callback *on_choice;
     void (*fill)(struct menu *menu, const char *search);
-    struct line search;
+    struct line_editor search;
 } state;
 static struct menu *const menu = &state.rows;
 
@@ -49,7 +49,7 @@ struct menu *menu_open(struct dashboard *d, const char *title, menu_callback *on
     text_copy(state.title, sizeof state.title, title);
     state.on_choice = on_choice;
     state.fill = fill;
-    line_set(&state.search, "");
+    line_editor_set(&state.search, "");
     refill(d);
     page_open(d, &menu_page);
     return menu;

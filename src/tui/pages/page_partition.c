@@ -172,7 +172,7 @@ static void move_to_new_group(struct dashboard *d) {
 /* Moves a node to the next group, or to a new one if there is no other.  Space moves the selected
  * node; a digit first selects its node. */
 static void move_to_next_group(struct dashboard *d) {
-    if (d->last_key != ' ' && !key_to_node(d, &d->selected_node))
+    if (d->last_key != ' ' && !key_select_node(d, &d->selected_node))
         return;
 
     for (int step = 1; step < NODES_MAX; step++) {

@@ -45,7 +45,7 @@
 #include "tui/model/compare_mode.h"
 #include "tui/pages/menu_examples.h"
 #include "tui/pages/page_glossary.h"
-#include "tui/pages/page_job.h"
+#include "tui/pages/page_exec.h"
 #include "tui/pages/pages.h" /* prompt_page */
 #include "tui/pages/save_to_file.h"
 #include "tui/subject_tui.h"
@@ -60,7 +60,7 @@ enum { HISTORY_MAX = 50 };
 
 /* Static, so that the history persists across runs. */
 static struct {
-    struct line line;
+    struct line_editor line;
     char error[STATUS_MESSAGE_BYTES]; /* "": none */
     int error_at;                     /* byte offset in the line */
     /* Oldest first, followed by the line being edited. */
@@ -163,12 +163,12 @@ static const struct prompt_command prompt_commands[] = {
 };
 
 bool prompt_command_at(const struct dashboard *d, int nth, struct prompt_command *out) {
-    const struct node_job *job = subject_tui_of(d->view->header.subject)->job;
+    const struct node_exec *exec = subject_tui_of(d->view->header.subject)->exec;
     const int count = (int)COUNT_OF(prompt_commands);
     if (nth < count)
         *out = prompt_commands[nth];
-    else if (nth == count && job != NULL)
-        *out = (struct prompt_command){ job->word, job->syntax, job->help, .run = job_start };
+    else if (nth == count && exec != NULL)
+        *out = (struct prompt_command){ exec->word, exec->syntax, exec->help, .run = exec_start };
     else
         return false;
 
@@ -210,8 +210,8 @@ static void complete_argument(const struct prompt_command *command, const char *
                     command->help != NULL ? command->help : "quit");
     }
 
-    /* A job's first argument is a node. */
-    for (uint8_t i = 0; command->run == job_start && i < nodes; i++)
+    /* The first argument of a node_exec is a node. */
+    for (uint8_t i = 0; command->run == exec_start && i < nodes; i++)
         completion_offer(out, node_name(i), rest, typed);
     for (int i = 0; command->completion_at != NULL && command->completion_at(i) != NULL; i++)
         completion_offer(out, command->completion_at(i), rest, typed);
@@ -219,7 +219,7 @@ static void complete_argument(const struct prompt_command *command, const char *
 
 /* Finds the completions at the cursor.  Sets out->start to the offset of the word that they
  * complete. */
-static void find_candidates(const struct dashboard *d, const struct line *line,
+static void find_candidates(const struct dashboard *d, const struct line_editor *line,
                             struct completions *out) {
     const char *text = line->text;
     const size_t cursor = (size_t)line->cursor, begin = strspn(text, " ");
@@ -265,7 +265,7 @@ static void find_candidates(const struct dashboard *d, const struct line *line,
 
 /* Replaces each digit that stands where only a node can by that node's name: "kill 3" becomes
  * "kill C", while "expect term 3" stays. */
-static void resolve_node_digits(const struct dashboard *d, struct line *line) {
+static void resolve_node_digits(const struct dashboard *d, struct line_editor *line) {
     static const char separators[] = " |>"; /* strchr() also finds the end of the line */
     struct settings settings;
     struct statement_error error;
@@ -281,7 +281,7 @@ static void resolve_node_digits(const struct dashboard *d, struct line *line) {
             continue;
 
         struct completions candidates;
-        struct line before = *line;
+        struct line_editor before = *line;
         before.cursor = at;
         find_candidates(d, &before, &candidates);
         for (int i = 0; i < candidates.count && !candidates.accepts_value; i++) {
@@ -299,7 +299,7 @@ static void clear_error(struct dashboard *d) {
 /* Completes the word at the cursor as far as all candidates agree, and adds a blank if there is
  * only one. */
 static void complete(struct dashboard *d) {
-    struct line *line = &prompt.line;
+    struct line_editor *line = &prompt.line;
     struct completions candidates;
     find_candidates(d, &prompt.line, &candidates);
     if (candidates.count == 0)
@@ -313,9 +313,9 @@ static void complete(struct dashboard *d) {
 
     /* Never replace what is typed by something shorter. */
     if (candidates.start + common >= (size_t)line->cursor)
-        line_replace(line, (int)candidates.start, candidates.word[0], common);
+        line_editor_replace(line, (int)candidates.start, candidates.word[0], common);
     if (candidates.count == 1 && line->text[line->cursor] != ' ')
-        line_replace(line, line->cursor, " ", 1);
+        line_editor_replace(line, line->cursor, " ", 1);
     clear_error(d);
 }
 
@@ -344,14 +344,14 @@ static void recall_history(struct dashboard *d) {
         memcpy(prompt.history[prompt.history_count], prompt.line.text, PROMPT_LINE_BYTES);
 
     prompt.history_at = at;
-    line_set(&prompt.line, prompt.history[at]);
+    line_editor_set(&prompt.line, prompt.history[at]);
     clear_error(d);
 }
 
 /* ---- running the line ------------------------------------------------------------------------ */
 
 void prompt_begin(struct dashboard *d, const char *text) {
-    line_set(&prompt.line, text);
+    line_editor_set(&prompt.line, text);
     prompt.history_at = prompt.history_count;
     clear_error(d);
     input_open(d, &prompt_page, &prompt.line, clear_error);
@@ -419,7 +419,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     if (command_lacks_backup(&commands[0], d->view->state->backed_up, &warning))
         return status_message_error(d, "%s", warning.data);
     /* A drift beyond the timers' bound is applied, with a warning. */
-    if (command_warn_on_drift(&commands[0], d->view->header.elect.timers.drift_ppm, &warning))
+    if (command_warn_on_drift(&commands[0], d->view->header.cluster.timers.drift_ppm, &warning))
         status_message_error(d, "%s", warning.data);
 
     action_submit(d, commands, count);
@@ -534,8 +534,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct rect rect = layout->footer;
     const int width = text_columns(prompt.error);
     /* The typed text starts in column 2, after the colon. */
-    const int first = line_draw(&prompt.line, ':', width > 0 ? prompt.error_at : LINE_NO_ERROR,
-                                layout->message, cells);
+    const int first = line_editor_draw(
+        &prompt.line, ':', width > 0 ? prompt.error_at : LINE_NO_ERROR, layout->message, cells);
     if (width > 0) {
         const int col = clamp(2 + prompt.error_at - first, 2, rect.cols - 2);
         draw_erase(cells, rect);
@@ -554,7 +554,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
     struct completions candidates;
     struct text hints = text_local(STATUS_MESSAGE_BYTES);
-    struct line resolved = prompt.line;
+    struct line_editor resolved = prompt.line;
     resolve_node_digits(d, &resolved);
     find_candidates(d, &resolved, &candidates);
     for (int i = 0; i < candidates.count; i++)

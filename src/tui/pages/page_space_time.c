@@ -82,7 +82,7 @@ enum { SCALES = COUNT_OF(scales_us) };
 /* Returns the index in scales_us of the default time per row.  One and a half rounds and one
  * heartbeat period should fit into `rows`, but a hop is at least two rows tall. */
 static int default_scale(const struct view *view, int rows) {
-    const struct timers *timers = &view->header.elect.timers;
+    const struct timers *timers = &view->header.cluster.timers;
     /* 9 / 8: a little more than one period. */
     const int64_t span_us =
         time_max(timers->hop_us * view->node_count * 3 / 2, timers->heartbeat_us * 9 / 8);
@@ -105,7 +105,7 @@ static int64_t polled_election_us(const struct dashboard *d, int rows, int64_t r
     if (state_leader(cluster, d->now_us) == NODE_NONE)
         return d->now_us;
 
-    for (uint8_t i = 0; i < cluster->elect.nodes; i++) {
+    for (uint8_t i = 0; i < cluster->cluster.node_count; i++) {
         /* The last change of role or state approximates the election time. */
         if (state_is_leader(cluster, i, d->now_us))
             us = time_max(us, cluster->node[i].changed_us);
@@ -485,7 +485,7 @@ static void draw_line_across_lanes(const struct canvas *canvas, const struct dia
     const enum style style = is_failure ? STYLE_BAD : STYLE_CUT;
     struct text text = text_local(TEXT_BYTES);
     if (event.kind != EVENT_VIOLATION)
-        event_describe(&event, &canvas->d->view->header.elect, &text);
+        event_describe(&event, &canvas->d->view->header.cluster, &text);
     else
         text_appendf(&text, "%s: %s", event.expected ? "expected violation" : "VIOLATION",
                      property_info(event.property)->violation_label);
@@ -554,7 +554,7 @@ static void draw_legend(const struct canvas *canvas) {
 static void draw_event(const struct canvas *canvas, const struct event *event,
                        const struct arrow *arrow) {
     struct text description = text_local(TEXT_BYTES), timing = text_local(TEXT_BYTES);
-    event_describe(event, &canvas->d->view->header.elect, &description);
+    event_describe(event, &canvas->d->view->header.cluster, &description);
     if (event->kind == EVENT_SEND && event->body[0] != '\0')
         text_appendf(&description, ": %s", event->body);
     text_appendf(&timing, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).data);

@@ -201,7 +201,7 @@ static struct node_set voters_of(const struct scene *self, int side) {
  * ", 1 for " CDE · 3 of 5 " and 0 for " CDE 3/5 ". */
 static struct short_text side_label(const struct scene *self, int side, int length) {
     const struct node_set voters = voters_of(self, side);
-    const bool all_vote = set_count(state_voters(self->state)) == self->state->elect.nodes;
+    const bool all_vote = set_count(state_voters(self->state)) == self->state->cluster.node_count;
     const char *unit =
         (self->runs_programs && all_vote) || (!self->runs_programs && self->votes_needed == 0)
             ? "nodes "

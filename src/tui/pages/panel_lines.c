@@ -81,7 +81,7 @@ const char *panel_heartbeat_symbol(const struct panel *panel) {
 
 enum style panel_heartbeat_style(const struct panel *panel, int64_t age_us) {
     const struct scene *scene = panel->scene;
-    const struct timers *timers = &scene->view->header.elect.timers;
+    const struct timers *timers = &scene->view->header.cluster.timers;
     /* The next heartbeat is due after one period, and may take round_us to come round the ring. */
     const int64_t overdue_us = scene->runs_programs ? OVERDUE_HOPS * timers->hop_us
                                                     : timers->heartbeat_us + timers->round_us;
@@ -208,7 +208,7 @@ static void add_vote(struct panel *panel) {
         [STATUS_PRE_CANDIDATE] = "in a pre-vote",
     };
     const struct scene *scene = panel->scene;
-    const struct timers *timers = &scene->view->header.elect.timers;
+    const struct timers *timers = &scene->view->header.cluster.timers;
     const uint8_t voted = panel->state->voted_for;
     const int64_t lease_us = time_minus(panel->state->lease_until_us, scene->now_us);
     const int64_t vote_until_us = time_minus(panel->state->vote_until_us, scene->now_us);

@@ -58,7 +58,7 @@ void scene_compute(struct scene *out, const struct dashboard *d, enum comparison
     out->now_us = is_comparison ? comparison_time_us(d->comparison, d->now_us) : d->now_us;
     out->runs_programs = view->header.subject->reports_roles;
     out->votes_needed =
-        view->header.elect.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
+        view->header.cluster.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
     out->availability = state_availability(view->state, out->now_us);
     for (uint8_t i = 0; i < view->node_count; i++)
         out->status[i] = subject_node_appearance(view->state, i, out->now_us).status;

@@ -45,7 +45,7 @@ void screen_draw(struct dashboard *d) {
 
     cells_clear(cells, d->rows, d->cols);
     screen_compute_layout(d, &layout);
-    /* dashboard_may_act() rejects actions while the cluster is not visible. */
+    /* dashboard_require_writable() rejects actions while the cluster is not visible. */
     d->is_too_small = layout.is_too_small;
 
     if (layout.is_too_small) {

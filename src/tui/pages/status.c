@@ -8,7 +8,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/quorum.h"
 #include "core/election/rules.h"
 #include "core/election/timers.h"
@@ -93,7 +93,7 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
 /* Adds the disabled rules (naming the first two), unsafe timers and the breakpoint to the title. */
 static void add_setup(const struct dashboard *d, enum style style, struct strip *strip) {
     enum { RULES_NAMED = 2 };
-    const struct elect_config *config = &d->view->header.elect;
+    const struct cluster_config *config = &d->view->header.cluster;
     struct text names = text_local(STRIP_TEXT_BYTES);
     int broken = 0;
 
@@ -204,7 +204,7 @@ static void add_leader(const struct dashboard *d, const struct state *state, int
  * membership.  Returns true if the item also gives the number of live nodes. */
 static bool add_quorum(const struct state *state, struct strip *strip) {
     const struct node_set voters = state_voters(state), joining = situation_joining_nodes(state);
-    if (state->elect.policy == QUORUM_NONE) {
+    if (state->cluster.policy == QUORUM_NONE) {
         strip_add(strip, 10, STYLE_PLAIN, "no votes needed");
         return false;
     }
@@ -219,7 +219,7 @@ static bool add_quorum(const struct state *state, struct strip *strip) {
     /* One item, so that the numbers are never shown without their explanation. */
     struct text text = strip_begin_item(strip, 10, STYLE_PLAIN);
     text_appendf(&text, "quorum %u of %u", state_quorum_size(state), set_count(voters));
-    const bool is_active = state->elect.policy == QUORUM_ACTIVE;
+    const bool is_active = state->cluster.policy == QUORUM_ACTIVE;
     const bool counts_live = is_active && set_equal(voters, state_live(state));
     if (counts_live)
         text_appendf(&text, " live node%s", plural(set_count(voters)));
@@ -244,7 +244,7 @@ static void add_counts(const struct state *state, struct strip *strip) {
     bool shows_live = false;
     if (state->subject->has_known_rules)
         shows_live = add_quorum(state, strip);
-    else if (set_count(state_voters(state)) < state->elect.nodes)
+    else if (set_count(state_voters(state)) < state->cluster.node_count)
         strip_add(strip, 10, STYLE_PLAIN, "voter%s %s", plural(set_count(state_voters(state))),
                   short_letters(state_voters(state)).data);
     if (!shows_live)

@@ -7,11 +7,11 @@
 #include "tui/widgets/line_editor.h"
 #include "tui/widgets/page.h"
 
-static struct line *line;
+static struct line_editor *line;
 
 static void (*on_change)(struct dashboard *d);
 
-void input_open(struct dashboard *d, const struct page *page, struct line *edited,
+void input_open(struct dashboard *d, const struct page *page, struct line_editor *edited,
                 void (*changed)(struct dashboard *d)) {
     line = edited;
     on_change = changed;
@@ -26,7 +26,7 @@ bool input_insert_char(struct dashboard *d, int code) {
         return true;
 
     /* The range from the cursor to the cursor is empty, so this only inserts. */
-    line_replace(line, line->cursor, &(char){ (char)code }, 1);
+    line_editor_replace(line, line->cursor, &(char){ (char)code }, 1);
     on_change(d);
     return true;
 }
@@ -54,30 +54,30 @@ static void edit(struct dashboard *d) {
         break;
     case CODE_DELETE:
     case CONTROL('D'):
-        /* line_replace() with "" deletes from `from` up to the cursor, so step over the
+        /* line_editor_replace() with "" deletes from `from` up to the cursor, so step over the
          * character first. */
         line->cursor += !at_end;
-        line_replace(line, from, "", 0);
+        line_editor_replace(line, from, "", 0);
         break;
     case CONTROL('W'):
         while (from > 0 && line->text[from - 1] == ' ')
             from--;
         while (from > 0 && line->text[from - 1] != ' ')
             from--;
-        line_replace(line, from, "", 0);
+        line_editor_replace(line, from, "", 0);
         break;
     case CONTROL('U'):
-        line_set(line, "");
+        line_editor_set(line, "");
         break;
     case CODE_ESC:
     case CONTROL('G'):
-        line_set(line, "");
+        line_editor_set(line, "");
         page_close(d);
         break;
     default: /* Backspace; in an empty line it deletes the : or / and so closes the dialog */
         if (line->length == 0)
             page_close(d);
-        line_replace(line, from - (from > 0), "", 0);
+        line_editor_replace(line, from - (from > 0), "", 0);
     }
 
     on_change(d);

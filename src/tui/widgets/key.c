@@ -60,7 +60,7 @@ int key_for_node(uint8_t node) {
     return '0' + (node + 1) % 10;
 }
 
-bool key_to_node(struct dashboard *d, uint8_t *node) {
+bool key_select_node(struct dashboard *d, uint8_t *node) {
     const int nodes = d->view->node_count;
     int to = (*node + nodes + key_scroll_lines(d)) % nodes;
     if (d->last_key >= '0' && d->last_key <= '9')

@@ -9,13 +9,13 @@
 #include "tui/draw/style.h"
 #include "tui/model/limits.h"
 
-void line_set(struct line *self, const char *text) {
+void line_editor_set(struct line_editor *self, const char *text) {
     text_copy(self->text, sizeof self->text, text);
     self->cursor = (int)strlen(self->text);
     self->length = self->cursor;
 }
 
-void line_replace(struct line *self, int from, const char *text, size_t length) {
+void line_editor_replace(struct line_editor *self, int from, const char *text, size_t length) {
     const int end = from + (int)length, behind = self->length - self->cursor;
     if (end + behind >= PROMPT_LINE_BYTES)
         return;
@@ -26,8 +26,8 @@ void line_replace(struct line *self, int from, const char *text, size_t length) 
     self->length = end + behind;
 }
 
-int line_draw(const struct line *self, char glyph, int error_at, struct rect rect,
-              struct cells *cells) {
+int line_editor_draw(const struct line_editor *self, char glyph, int error_at, struct rect rect,
+                     struct cells *cells) {
     /* Reserve two columns for the margin and glyph, and two for the cursor and margin. */
     const int space = rect.cols - 4, first = self->cursor > space ? self->cursor - space : 0;
     draw_erase(cells, rect);

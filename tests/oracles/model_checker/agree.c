@@ -138,16 +138,16 @@ static struct decision decision_after(const struct explore_state *state, int tic
     const int64_t then_us = state->now_us + ticks * checker_config.tick_us;
     for (int k = 0; k < BOUND_COUNT; k++)
         decision.left[fault_of[k]] = state->faults_left[k];
-    for (uint8_t i = 0; i < checker_config.elect.nodes; i++)
+    for (uint8_t i = 0; i < checker_config.cluster.node_count; i++)
         all[i] = &state->node[i].elect;
-    for (uint8_t i = 0; i < checker_config.elect.nodes; i++) {
+    for (uint8_t i = 0; i < checker_config.cluster.node_count; i++) {
         const struct explore_node *node = &state->node[i];
         decision.node[i].status = node->status == EXPLORE_NODE_UP     ? ' '
                                   : node->status == EXPLORE_NODE_DOWN ? 'x'
                                                                       : '~';
         decision.node[i].blocked = (uint8_t)state->blocked[i].bits;
         decision.node[i].is_member = set_has(state->active_list.members, i);
-        decision_describe(&decision, i, all, &checker_config.elect,
+        decision_describe(&decision, i, all, &checker_config.cluster,
                           node_clock_to_local(&node->clock, then_us), checker_config.unit_us);
     }
     return decision;
@@ -210,14 +210,14 @@ static void to_units(int64_t *time_us) {
 /* Passes the start states of `--set start=any` to the reference search, because they are not
  * documented in detail. */
 static void set_arbitrary_start(uint64_t start, struct elect nodes[]) {
-    for (struct elect *e = nodes; e < nodes + checker_config.elect.nodes; e++) {
+    for (struct elect *e = nodes; e < nodes + checker_config.cluster.node_count; e++) {
         explore_set_arbitrary_state(&checker_config, &start, e);
         to_units(&e->vote_until_us), to_units(&e->candidate_since_us);
     }
 }
 
 static struct reference_query reference_query(void) {
-    struct reference_query query = { .config = checker_config.elect,
+    struct reference_query query = { .config = checker_config.cluster,
                                      .tick = (int)(checker_config.tick_us / checker_config.unit_us),
                                      .hop_ticks = checker_config.ticks.hop,
                                      .drift = checker_config.has_drift,
@@ -229,7 +229,7 @@ static struct reference_query reference_query(void) {
                                                        ? set_arbitrary_start
                                                        : NULL };
     query.starts = explore_initial_state_count(&checker_config) >>
-                   (checker_config.has_drift ? checker_config.elect.nodes : 0);
+                   (checker_config.has_drift ? checker_config.cluster.node_count : 0);
 #define X(symbol, field, word, help) to_units(&query.config.timers.field);
     TIMERS(X)
 #undef X
@@ -238,7 +238,7 @@ static struct reference_query reference_query(void) {
         query.faults[fault_of[k]] = checker_config.bound[k];
     for (size_t k = 0; k < COUNT_OF(safety); k++) {
         if (checker_config.properties >> safety[k] & 1 &&
-            property_applies(safety[k], &subject_builtin, checker_config.elect.policy))
+            property_applies(safety[k], &subject_builtin, checker_config.cluster.policy))
             query.checked |= 1u << atoi(property_code(safety[k]) + 1);
     }
     return query;
@@ -552,7 +552,7 @@ static bool is_near_walk(const struct explore_state *state, int tick) {
         if (state->faults_left[k] < walk->decision[later].left[fault_of[k]])
             return false;
     }
-    for (int i = 0; i < checker_config.elect.nodes; i++) {
+    for (int i = 0; i < checker_config.cluster.node_count; i++) {
         const enum explore_node_status status = state->node[i].status;
         const unsigned same_status = status == EXPLORE_NODE_UP     ? hint->up
                                      : status == EXPLORE_NODE_DOWN ? hint->down

@@ -6,7 +6,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 
 #include "lib_reference.h"
 
@@ -32,7 +32,7 @@ void decisions_add(struct decisions *self, struct decision decision) {
 }
 
 void decision_describe(struct decision *self, uint8_t i, const struct elect *const all[],
-                       const struct elect_config *config, int64_t now, int64_t unit) {
+                       const struct cluster_config *config, int64_t now, int64_t unit) {
     const struct elect *e = all[i];
     const uint8_t voted = e->hard_state.voted_for;
     self->node[i].vote_state = e->role == ROLE_CANDIDATE ? '?' : '-';
@@ -57,7 +57,7 @@ void decision_describe(struct decision *self, uint8_t i, const struct elect *con
         if (plan->skips_in == 0 || in < plan->skips_in)
             plan->skips_in = in;
     }
-    for (int other = 0; other < config->nodes; other++)
+    for (int other = 0; other < config->node_count; other++)
         plan->behind |= (all[other]->hard_state.term < e->hard_state.term) << other;
 }
 

@@ -761,7 +761,7 @@ static uint32_t clocks, starts;
 static void init_search(const struct reference_query *requested, bool is_walk) {
     query = requested;
     timers = &requested->config.timers;
-    nodes = requested->config.nodes;
+    nodes = requested->config.node_count;
     if (nodes > N || timers->stagger_us != 0)
         abort();
     result = (struct reference_result){};

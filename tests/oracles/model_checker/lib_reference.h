@@ -24,7 +24,7 @@
 #include <stdio.h>
 
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 
 enum reference_fault {
     REFERENCE_KILL,      /* messages to a dead node are dropped */
@@ -41,8 +41,8 @@ enum reference_fault {
 enum { REFERENCE_NODES_MAX = 5, REFERENCE_TERM_MAX = 7, REFERENCE_NEVER = 250 };
 
 struct reference_query {
-    struct elect_config config; /* no stagger; the timers may use any unit */
-    int tick;                   /* in the unit of the timers */
+    struct cluster_config config; /* no stagger; the timers may use any unit */
+    int tick;                     /* in the unit of the timers */
     int hop_ticks;
     bool drift;  /* each clock runs 20% fast or 20% slow */
     int channel; /* queue length of a paused node; further messages are lost */
@@ -78,7 +78,7 @@ struct decision {
 
 /* Sets `vote_state`, `remaining` and `plan` of node i.  Its `status` must already be set. */
 void decision_describe(struct decision *self, uint8_t i, const struct elect *const all[],
-                       const struct elect_config *config, int64_t now, int64_t unit);
+                       const struct cluster_config *config, int64_t now, int64_t unit);
 
 /* A sorted set.  Initialize with {}, and free `v` after use. */
 struct decisions {

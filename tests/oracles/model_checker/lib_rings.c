@@ -18,7 +18,7 @@ static bool set_option(struct explore_config *config, const char *name, const ch
         const char *name;
         uint8_t *value;
     } numbers[] = {
-        { "-n", &config->elect.nodes },
+        { "-n", &config->cluster.node_count },
         { "channel", &config->queue_capacity },
         { "hop-ticks", &config->ticks.hop },
         { "hop-timeout", &config->ticks.hop_timeout },
@@ -37,7 +37,7 @@ static bool set_option(struct explore_config *config, const char *name, const ch
     }
     for (int i = 0; i < QUORUM_COUNT && text_equal(name, "--quorum"); i++) {
         if (text_equal(value, quorum_table[i].name))
-            return config->elect.policy = i, true;
+            return config->cluster.policy = i, true;
     }
     for (int i = 0; i < PROPERTY_COUNT && text_equal(name, "property"); i++) {
         if (text_equal(value, property_name(i)))
@@ -49,12 +49,12 @@ static bool set_option(struct explore_config *config, const char *name, const ch
         return config->has_arbitrary_start = text_equal(value, "any");
     if (!text_equal(name, "--break") || rule_by_name(value) == RULE_COUNT)
         return false;
-    config->elect.broken_rules = rule_set_with(config->elect.broken_rules, rule_by_name(value));
+    config->cluster.broken_rules = rule_set_with(config->cluster.broken_rules, rule_by_name(value));
     return true;
 }
 
 bool configure(struct explore_config *config, const char *options, unsigned reductions) {
-    *config = (struct explore_config){ .elect = { .nodes = 3, .policy = QUORUM_ACTIVE },
+    *config = (struct explore_config){ .cluster = { .node_count = 3, .policy = QUORUM_ACTIVE },
                                        .queue_capacity = 2,
                                        .max_term_spread = EXPLORE_TERMS_MAX,
                                        .properties = UINT32_MAX,
@@ -75,7 +75,7 @@ bool configure(struct explore_config *config, const char *options, unsigned redu
         exit(2);
     }
     config->checks_liveness =
-        config->elect.policy != QUORUM_NONE && config->properties >> PROPERTY_RECOVERY & 1;
+        config->cluster.policy != QUORUM_NONE && config->properties >> PROPERTY_RECOVERY & 1;
     return explore_configure(config, EXPLORE_UNIT_US);
 }
 

@@ -55,16 +55,16 @@ static uint32_t random_below(struct chaos *self, uint32_t bound) {
 /* ---- commands ------------------------------------------------------------------- */
 
 static struct node_set random_nodes(struct chaos *self) {
-    struct node_set set = set_of((uint8_t)random_below(self, self->header.elect.nodes));
+    struct node_set set = set_of((uint8_t)random_below(self, self->header.cluster.node_count));
     if (random_below(self, 4) == 0)
-        set = set_with(set, (uint8_t)random_below(self, self->header.elect.nodes));
+        set = set_with(set, (uint8_t)random_below(self, self->header.cluster.node_count));
     return set;
 }
 
 static void random_groups(struct chaos *self, struct command *out) {
-    struct node_set left = set_all(self->header.elect.nodes);
+    struct node_set left = set_all(self->header.cluster.node_count);
     out->group_count = (uint8_t)(1 + random_below(self, 2));
-    for (uint8_t i = 0; i < self->header.elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->header.cluster.node_count; i++) {
         const uint32_t group = random_below(self, out->group_count + 1u);
         if (group < out->group_count)
             out->group[group] = set_with(out->group[group], i);
@@ -80,7 +80,7 @@ static void random_groups(struct chaos *self, struct command *out) {
 static struct command random_command(struct chaos *self) {
     static const enum command_kind often[] = { COMMAND_HEAL, COMMAND_REVIVE, COMMAND_RESUME,
                                                COMMAND_REVIVE, COMMAND_HEAL };
-    const uint8_t nodes = self->header.elect.nodes;
+    const uint8_t nodes = self->header.cluster.node_count;
     struct command command;
     memset(&command, 0, sizeof command);
     command.kind = (enum command_kind)random_below(self, COMMAND_CUSTOM);
@@ -112,7 +112,7 @@ static struct command random_command(struct chaos *self) {
 
 static void submit(struct chaos *self, const char *text) {
     struct command command;
-    if (!command_parse(text, self->header.elect.nodes, &command))
+    if (!command_parse(text, self->header.cluster.node_count, &command))
         abort();
     cluster_submit(self->cluster, &command, 1);
 }
@@ -121,7 +121,7 @@ static void repair_all(struct chaos *self) {
     static const char *const links[] = { "heal", "delay 0", "loss 0", "duplicate 0", "reorder 0" };
     for (size_t i = 0; i < sizeof links / sizeof links[0]; i++)
         submit(self, links[i]);
-    for (uint8_t i = 0; i < self->header.elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->header.cluster.node_count; i++) {
         char text[32];
         const char name = node_letter(i);
         snprintf(text, sizeof text, "drift %c 0", name);
@@ -141,7 +141,7 @@ static void print_tail(const struct chaos *self) {
         const struct event *event = &self->tail[i % TAIL_EVENTS];
         char line[512];
         struct text text = text_init(line, sizeof line);
-        event_describe(event, &(struct elect_config){}, &text);
+        event_describe(event, &(struct cluster_config){}, &text);
         printf("#   %10" PRId64 " us %-8s %s\n", event->t_us, event_name(event), line);
     }
 }
@@ -179,7 +179,7 @@ static void check_event(struct event_sink *sink, const struct event *event) {
     }
     if (property_is_liveness(event->property))
         return; /* depends on real-time scheduling */
-    if (!property_applies(event->property, self->header.subject, self->header.elect.policy) ||
+    if (!property_applies(event->property, self->header.subject, self->header.cluster.policy) ||
         self->violations++ > 0)
         return;
     printf("# %s\n", event->detail);
@@ -205,13 +205,13 @@ static bool consume_event(struct chaos *self, int64_t until_us) {
 
 static bool agreed(const struct chaos *self) {
     uint8_t leader = NODE_NONE;
-    for (uint8_t i = 0; i < self->header.elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->header.cluster.node_count; i++) {
         if (self->lease_us[i] > self->t_us)
             leader = i;
     }
-    if (leader == NODE_NONE || set_count(self->alive) != self->header.elect.nodes)
+    if (leader == NODE_NONE || set_count(self->alive) != self->header.cluster.node_count)
         return false;
-    for (uint8_t i = 0; i < self->header.elect.nodes; i++) {
+    for (uint8_t i = 0; i < self->header.cluster.node_count; i++) {
         if (i != leader && self->follows[i] != leader)
             return false;
     }
@@ -235,9 +235,9 @@ static void prepare(struct chaos *self, uint64_t seed) {
         for (uint8_t i = 0; i < nodes; i++)
             header->ring[i] = i;
     }
-    elect_set_ring(&header->elect, header->ring, nodes);
-    header->elect.policy = seed % 2 == 0 ? QUORUM_MAJORITY : QUORUM_ACTIVE;
-    header->elect.timers = timers_derive(nodes, header->elect.policy, &expected);
+    elect_set_ring(&header->cluster, header->ring, nodes);
+    header->cluster.policy = seed % 2 == 0 ? QUORUM_MAJORITY : QUORUM_ACTIVE;
+    header->cluster.timers = timers_derive(nodes, header->cluster.policy, &expected);
     for (int i = 0; i < NODES_MAX; i++)
         self->lease_us[i] = TIME_DISTANT_PAST;
     memset(self->follows, NODE_NONE, sizeof self->follows);
@@ -275,7 +275,7 @@ static const char *run(struct chaos *self, uint64_t seed, int commands) {
     run_commands(self, commands);
     const int64_t until_us = cluster_now_us(self->cluster) + SETTLE_US;
     /* Wait until the commands of repair_all() have taken effect. */
-    while (self->alive.bits != set_all(self->header.elect.nodes).bits &&
+    while (self->alive.bits != set_all(self->header.cluster.node_count).bits &&
            consume_event(self, until_us)) {
     }
     bool settled;
@@ -317,8 +317,8 @@ int main(int argc, char **argv) {
         const char *reason = run(&chaos, first + i, commands);
         printf("%s %" PRIu64 " - chaos with seed %" PRIu64 ": %d nodes, %s, %" PRIu64
                " events, %" PRIu64 " elections%s%s\n",
-               reason == NULL ? "ok" : "not ok", i + 1, first + i, chaos.header.elect.nodes,
-               quorum_table[chaos.header.elect.policy].name, chaos.events, chaos.elections,
+               reason == NULL ? "ok" : "not ok", i + 1, first + i, chaos.header.cluster.node_count,
+               quorum_table[chaos.header.cluster.policy].name, chaos.events, chaos.elections,
                reason == NULL ? "" : ": ", reason == NULL ? "" : reason);
         fflush(stdout);
         if (reason != NULL)

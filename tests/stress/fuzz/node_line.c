@@ -52,11 +52,11 @@ static void try_line(const struct trace_header *header, const char *line, size_t
     check_value(parsed.reason, line, size);
     check_value(parsed.memory, line, size);
     if (parsed.kind == PARSED_MESSAGE)
-        must(parsed.to < header->elect.nodes, "an unknown receiver");
+        must(parsed.to < header->cluster.node_count, "an unknown receiver");
     if (parsed.kind == PARSED_UNKNOWN_DEST)
         must(parsed.to == NODE_NONE, "an unexpected receiver");
     if ((parsed.fields & STATE_HAS_LEADER) != 0) {
-        must(parsed.leader == NODE_NONE || parsed.leader < header->elect.nodes,
+        must(parsed.leader == NODE_NONE || parsed.leader < header->cluster.node_count,
              "an unknown leader");
     }
     if ((parsed.fields & STATE_HAS_WAKE) != 0)
@@ -74,7 +74,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     }
     if (size > 0)
         memcpy(line, data, size);
-    header.elect.nodes = (uint8_t)(NODES_MIN + size % (NODES_MAX - NODES_MIN + 1));
+    header.cluster.node_count = (uint8_t)(NODES_MIN + size % (NODES_MAX - NODES_MIN + 1));
     try_line(&header, line, size);
     text_copy(header.programs.names, sizeof header.programs.names, "node0");
     try_line(&header, line, size);

@@ -9,7 +9,7 @@
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/scenario/completion.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/statement.h"
@@ -25,12 +25,12 @@ enum { PRINTED_BYTES = 1 << 20, ERRORS_MAX = 16 };
 /* Checks that the statement's commands can be read back from a trace, for every possible leader. */
 static void try_commands(const struct statement *statement, uint8_t nodes) {
     static struct command command[STATEMENT_COMMANDS_MAX], reread;
-    struct elect_config ring = { .nodes = nodes };
+    struct cluster_config ring = { .node_count = nodes };
     for (uint8_t i = 0; i < nodes; i++)
         ring.next[i] = (uint8_t)((i + 1) % nodes);
     for (uint8_t leader = 0; leader < nodes; leader++) {
         const struct selector_context selector_context = {
-            .elect = &ring,
+            .cluster = &ring,
             .leader = leader,
             .anchor = (uint8_t)((leader + 1) % nodes),
             .followers = set_without(set_all(nodes), leader),
@@ -98,7 +98,8 @@ static void try_scenario(const char *text, size_t size) {
         return;
     for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
         (void)scenario_validate(
-            &scenario, &(struct trace_header){ .subject = &subject_builtin, .elect.nodes = nodes },
+            &scenario,
+            &(struct trace_header){ .subject = &subject_builtin, .cluster.node_count = nodes },
             errors, ERRORS_MAX);
     }
     out = text_init(first, sizeof first);

@@ -42,14 +42,14 @@ static void read_again(const struct trace_line *record, const struct trace_heade
 /* Reads the valid prefix of the trace.  Sets *run once the header has been read. */
 static void read_trace(const uint8_t *data, size_t size, struct run_record **run) {
     static struct trace_line record;
-    struct trace_header header = { .subject = &subject_builtin, .elect.nodes = 0 };
+    struct trace_header header = { .subject = &subject_builtin, .cluster.node_count = 0 };
     int64_t t_us = 0;
     for (size_t at = 0, end; at < size; at = end + 1) {
         struct err_info info = {};
         int column;
         for (end = at; end < size && data[end] != '\n';)
             end++;
-        const bool begun = header.elect.nodes != 0;
+        const bool begun = header.cluster.node_count != 0;
         const enum err err =
             jsonl_read_line((const char *)data + at, end - at, &header, &record, &column, &info);
         must(err == ERR_NONE || info.text[0] != '\0', "an error without a message");

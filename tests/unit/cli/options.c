@@ -10,7 +10,7 @@
 #include "core/base/error.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/quorum.h"
 #include "core/election/rules.h"
 #include "core/scenario/scenario.h"
@@ -249,14 +249,14 @@ static void run_with(const char *line, struct text *out) {
     const struct scenario *file = consume(&line, "FILE") ? &scenario : NULL;
     accept(text_temp("run x %s", line));
     assert_true(run_header_build(&options.settings, file, "t", &header, &(struct diagnostics){}));
-    const struct elect_config *elect = &header.elect;
-    text_appendf(out, "%d %s seed %d %s hop %s lease %s drift %d", elect->nodes,
-                 quorum_table[elect->policy].name, (int)header.seed, engine_name(header.engine),
-                 short_duration(elect->timers.hop_us).data,
-                 short_duration(elect->timers.lease_us).data, (int)elect->timers.drift_ppm);
-    if (rule_is_broken(elect->broken_rules, RULE_WAIT_AFTER_REVIVE))
+    const struct cluster_config *cluster = &header.cluster;
+    text_appendf(out, "%d %s seed %d %s hop %s lease %s drift %d", cluster->node_count,
+                 quorum_table[cluster->policy].name, (int)header.seed, engine_name(header.engine),
+                 short_duration(cluster->timers.hop_us).data,
+                 short_duration(cluster->timers.lease_us).data, (int)cluster->timers.drift_ppm);
+    if (rule_is_broken(cluster->broken_rules, RULE_WAIT_AFTER_REVIVE))
         text_append(out, " -wait-after-revive");
-    if (rule_is_broken(elect->broken_rules, RULE_VOTE_TIMEOUT))
+    if (rule_is_broken(cluster->broken_rules, RULE_VOTE_TIMEOUT))
         text_append(out, " -vote-timeout");
 }
 

@@ -8,17 +8,17 @@
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/quorum.h"
 #include "core/election/timers.h"
 #include "core/trace/property.h"
 
 #include "unit/checker_fixture.h"
 
-static void start_with(struct elect_config config) {
+static void start_with(struct cluster_config config) {
     trace_begin(config, put_to_monitor);
     check_from_start(LIVENESS);
-    CHECK_LINE("0 %s start", letters(set_all(config.nodes)).data);
+    CHECK_LINE("0 %s start", letters(set_all(config.node_count)).data);
 }
 
 static void ring_of(uint8_t nodes, enum quorum_policy policy) {

@@ -103,7 +103,7 @@ TEST(each_fault_in_the_majority_exempts_the_leader_for_a_limited_time) {
 static void elect_a_slowly(int delay_ms, bool pauses) {
     trace_begin_programs(put_to_monitor);
     trace.header.programs.checks_stability = true;
-    trace.header.elect.timers.hop_us = MS(5);
+    trace.header.cluster.timers.hop_us = MS(5);
     check_from_start(1u << PROPERTY_STABILITY);
     CHECK_LINE("0 ABC starts\n"
                "10 C leads in term 1\n"

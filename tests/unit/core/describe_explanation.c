@@ -185,7 +185,7 @@ TEST(a_campaign_long_after_the_last_vote_blames_no_single_heartbeat) {
 
 static void five_without(enum rule rule) {
     five(QUORUM_MAJORITY);
-    cluster_state.elect.broken_rules = rule_set_with(cluster_state.elect.broken_rules, rule);
+    cluster_state.cluster.broken_rules = rule_set_with(cluster_state.cluster.broken_rules, rule);
 }
 
 TEST(a_quorum_that_a_broken_rule_does_not_count_is_not_claimed) {
@@ -246,7 +246,8 @@ TEST(every_broken_rule_is_named_in_some_explanation) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
         bool named = false;
         five(QUORUM_ACTIVE);
-        cluster_state.elect.broken_rules = rule_set_with(cluster_state.elect.broken_rules, rule);
+        cluster_state.cluster.broken_rules =
+            rule_set_with(cluster_state.cluster.broken_rules, rule);
         struct event about = event("A sends B's pre-vote to C");
         about.leader = B;
         for (about.kind = 0; about.kind < EVENT_CUSTOM && !named; about.kind++) {

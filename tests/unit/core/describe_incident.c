@@ -56,7 +56,7 @@ static void step(const char *text, struct text *out) {
 /* Three programs, of which A leads steadily. */
 static void a_leads(void) {
     trace_begin_programs(put);
-    trace.header.elect.timers.vote_timeout_us = MS(330);
+    trace.header.cluster.timers.vote_timeout_us = MS(330);
     state_init(&seen, &trace.header);
     incident_init(&incident);
     SCRIPT(step, "0 ABC start\n"
@@ -270,7 +270,7 @@ TEST(a_short_summary_keeps_the_fault_the_new_leader_and_the_damage) {
 static void b_has_replaced_a(void) {
     a_leads();
     seen.subject = &subject_system;
-    seen.elect.timers.vote_timeout_us = MS(35000);
+    seen.cluster.timers.vote_timeout_us = MS(35000);
     system_state(&seen)->has_clients = true;
     SCRIPT(step, "1000 A stops\n"
                  "1300 B leads term 2\n"

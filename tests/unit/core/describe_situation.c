@@ -3,7 +3,7 @@
  * trace_fixture.h for the notation. */
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/quorum.h"
 #include "core/election/timers.h"
 #include "core/describe/situation.h"
@@ -34,7 +34,7 @@ static void begin_view(void) {
     view_init(&view, &trace.header, &cluster_state);
 }
 
-static void unstarted(struct elect_config config) {
+static void unstarted(struct cluster_config config) {
     trace_begin(config, fold);
     begin_view();
 }

@@ -2,7 +2,7 @@
 #include "core/base/rng.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/network/frame.h"
 #include "core/network/node_clock.h"
@@ -27,7 +27,7 @@ static void ignore(struct network *self, uint8_t node, const struct frame *frame
 static void silent_network(void) {
     static struct rng chance;
     static struct node_kind silent = { .receive = ignore };
-    network_init(&network, &(struct elect_config){ .nodes = 3, .timers.hop_us = MS(1) });
+    network_init(&network, &(struct cluster_config){ .node_count = 3, .timers.hop_us = MS(1) });
     rng_init(&chance, 7);
     network.kind = &silent;
     network.rng = &chance;

@@ -3,7 +3,7 @@
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/rules.h"
 #include "core/scenario/completion.h"
 #include "core/scenario/condition.h"
@@ -347,15 +347,15 @@ TEST(a_bare_subject_rejects_the_statements_of_other_subjects_with_a_hint) {
 
 /* ---- node selectors ---- */
 
-static struct elect_config ring = { .timers = { .vote_timeout_us = 3000 } };
-static struct selector_context context = { .elect = &ring };
+static struct cluster_config ring = { .timers = { .vote_timeout_us = 3000 } };
+static struct selector_context context = { .cluster = &ring };
 
 /* The lines "ring ACB", "leader B" and "first B" (the leader at the first use) set up the
  * context. */
 static void resolve(const char *line, struct text *out) {
     if (consume(&line, "ring")) {
-        for (ring.nodes = 0; line[ring.nodes] != '\0'; ring.nodes++) {
-            const char *at = line + ring.nodes;
+        for (ring.node_count = 0; line[ring.node_count] != '\0'; ring.node_count++) {
+            const char *at = line + ring.node_count;
             ring.next[*at - 'A'] = (uint8_t)((at[1] != '\0' ? at[1] : *line) - 'A');
         }
     } else if (consume(&line, "leader")) {
@@ -766,7 +766,7 @@ TEST(for_each_is_expanded_for_all_nodes_and_a_run_gets_only_its_own_lines) {
            "+1s cut A > leader;+0s note X, not XL;+1s cut B > leader;[...];+1s cut J > leader;"
            "+0s note X, not XL;+0s heal;\n"
            "nodes 5;for each X;+0s expect role X down within 1s;done => [...]\n");
-    const struct trace_header run = { .subject = &subject_builtin, .elect.nodes = 3 };
+    const struct trace_header run = { .subject = &subject_builtin, .cluster.node_count = 3 };
     assert_int_equal(scenario_validate(&scenario, &run, errors, ERRORS_MAX), 0);
     assert_int_equal(scenario_count_expectations(scenario.line, scenario.count, run.subject, 3), 3);
 
@@ -780,7 +780,7 @@ TEST(repeat_is_expanded_and_an_error_in_it_is_reported_once) {
                  "repeat 2;+0s heal                 => 1:1: `repeat` has no matching `done`\n"
                  "repeat 0                          => 1:8: [...]from 1 to 1000[...]\n"
                  "repeat 3;+0s kill D;done          => +0s kill D;+0s kill D;+0s kill D;\n");
-    const struct trace_header run = { .subject = &subject_builtin, .elect.nodes = 3 };
+    const struct trace_header run = { .subject = &subject_builtin, .cluster.node_count = 3 };
     assert_int_equal(scenario_validate(&scenario, &run, errors, ERRORS_MAX), 1);
 }
 
@@ -808,18 +808,18 @@ TEST(names_are_checked_once_the_size_of_the_ring_is_known) {
     struct text out = text_local(400);
     SCRIPT(file,
            "nodes 4;0s kill A;1s  cut B > E;+0s expect leader in D F within 1s => nodes[...]");
-    append_errors(
-        scenario_validate(&scenario,
-                          &(struct trace_header){ .subject = &subject_builtin, .elect.nodes = 4 },
-                          errors, ERRORS_MAX),
-        &out);
+    append_errors(scenario_validate(&scenario,
+                                    &(struct trace_header){ .subject = &subject_builtin,
+                                                            .cluster.node_count = 4 },
+                                    errors, ERRORS_MAX),
+                  &out);
     EXPECT_TEXT(out.data, "3:13: there is no node `E`: the nodes are A to D / "
                           "4:24: there is no node `F`: the nodes are A to D");
-    assert_int_equal(
-        scenario_validate(&scenario,
-                          &(struct trace_header){ .subject = &subject_builtin, .elect.nodes = 6 },
-                          errors, ERRORS_MAX),
-        0);
+    assert_int_equal(scenario_validate(&scenario,
+                                       &(struct trace_header){ .subject = &subject_builtin,
+                                                               .cluster.node_count = 6 },
+                                       errors, ERRORS_MAX),
+                     0);
 }
 
 TEST(too_many_lines_are_rejected_with_the_limit) {

@@ -9,7 +9,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/scenario/runner.h"
 #include "core/scenario/runner_page.h"
@@ -40,8 +40,8 @@ static void emit(struct event event) {
 }
 
 static void load(const char *text) {
-    const struct elect_config elect = {
-        .nodes = 3,
+    const struct cluster_config cluster = {
+        .node_count = 3,
         .next = { 1, 2, 0 },
         .timers = { .lease_us = 100000,
                     .vote_timeout_us = 100000,
@@ -53,7 +53,7 @@ static void load(const char *text) {
         fail_msg("%s", error.message);
     now_us = 0;
     state_init(&cluster_state,
-               &(struct trace_header){ .subject = &subject_builtin, .elect = elect });
+               &(struct trace_header){ .subject = &subject_builtin, .cluster = cluster });
     runner_start(&runner, scenario.line, scenario.count, &cluster_state, 0);
     for (uint8_t node = 0; node < 3; node++)
         emit((struct event){ .kind = EVENT_START, .node = node, .voted_for = NODE_NONE });
@@ -89,7 +89,7 @@ static void node_event(uint8_t node, const char *line) {
     } else if (consume(&verb, "campaigns")) {
         emit_as(event, EVENT_PRE_VOTE);
         event.from = event.origin = node;
-        event.to = cluster_state.elect.next[node];
+        event.to = cluster_state.cluster.next[node];
         event.message = MESSAGE_PRE_VOTE;
         event.id = 1;
         emit_as(event, EVENT_SEND);

@@ -14,7 +14,7 @@
 enum { SEEDS = 2000, SURVIVES_ALL = SURVIVES_OPT_IN, MESSAGES = 3 };
 
 static struct trace_header programs(uint8_t nodes) {
-    return (struct trace_header){ .subject = &subject_program, .elect.nodes = nodes };
+    return (struct trace_header){ .subject = &subject_program, .cluster.node_count = nodes };
 }
 
 static struct schedule_generator generator_for(uint8_t nodes, unsigned survives, int messages) {

@@ -5,7 +5,7 @@
 #include "core/base/rng.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/elect.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"
@@ -30,7 +30,7 @@ static const struct timers *const timers = &sim.network.config.timers;
 
 /* Creates a ring with the nodes in random order. */
 static void random_ring(uint8_t nodes, enum quorum_policy policy, uint64_t seed) {
-    struct elect_config config = config_of(nodes, policy, (struct timers){});
+    struct cluster_config config = config_of(nodes, policy, (struct timers){});
     uint8_t order[NODES_MAX] = {};
     for (uint8_t i = 0; i < nodes; i++) {
         const uint32_t at = rng_below(&chance, i + 1u);
@@ -53,7 +53,8 @@ static void count_message(const struct event *event) {
 
 static void counting_ring(uint8_t nodes, enum quorum_policy policy, int hop_ms, bool reversed) {
     static const uint8_t backwards[NODES_MAX] = { 9, 8, 7, 6, 5, 4, 3, 2, 1, 0 };
-    struct elect_config config = config_of(nodes, policy, (struct timers){ .hop_us = MS(hop_ms) });
+    struct cluster_config config =
+        config_of(nodes, policy, (struct timers){ .hop_us = MS(hop_ms) });
     if (reversed)
         elect_set_ring(&config, backwards + NODES_MAX - nodes, nodes);
     memset(sent, 0, sizeof sent);
@@ -137,7 +138,7 @@ TEST(a_lost_message_costs_one_timeout) {
 static void check_one_lease(const struct event *event) {
     if (event->kind != EVENT_LEASE)
         return;
-    for (uint8_t node = 0; node < sim.network.config.nodes; node++) {
+    for (uint8_t node = 0; node < sim.network.config.node_count; node++) {
         assert_true(node == event->node || !leads(node));
     }
 }
@@ -150,7 +151,7 @@ static void run_at_least(int ms) {
 /* Makes the leader resign.  All nodes must follow a new leader within three rounds.  Returns the
  * new leader. */
 static uint8_t hand_over(void) {
-    const int64_t due_us = sim.network.now_us + 3 * sim.network.config.nodes * timers->hop_us;
+    const int64_t due_us = sim.network.now_us + 3 * sim.network.config.node_count * timers->hop_us;
     const uint8_t old = agreed();
     on_event = check_one_lease;
     command(text_temp("resign %s", node_name(old)));
@@ -158,7 +159,7 @@ static uint8_t hand_over(void) {
     while (agreed() == NODE_NONE) {
         assert_true(sim_step(&sim, due_us, &sink));
         /* The events must show when each follower will campaign. */
-        for (uint8_t i = 0; i < sim.network.config.nodes; i++) {
+        for (uint8_t i = 0; i < sim.network.config.node_count; i++) {
             const struct network_node *node = &sim.network.node[i];
             if (!node->alive || node->elect.role != ROLE_FOLLOWER)
                 continue;
@@ -198,7 +199,7 @@ TEST(the_next_best_node_takes_over_within_three_rounds_even_with_a_down_node_in_
 
 /* Makes random one-way cuts that leave some quorum connected. */
 static void cut_links(void) {
-    const uint8_t nodes = sim.network.config.nodes;
+    const uint8_t nodes = sim.network.config.node_count;
     const struct node_set all = set_all(nodes);
     for (uint32_t left = 1 + rng_below(&chance, 3u * nodes); left > 0; left--) {
         const uint8_t from = (uint8_t)rng_below(&chance, nodes);
@@ -234,7 +235,8 @@ static void cut_random_rings(enum quorum_policy policy, bool slow_before) {
             command(text_temp("delay %s", short_duration(timers->heartbeat_us).data));
             run_for(rng_below(&chance, 20) * timers->lease_us / 4);
             command("delay 0");
-            command(text_temp("isolate %s", short_set(set_all(sim.network.config.nodes)).data));
+            command(
+                text_temp("isolate %s", short_set(set_all(sim.network.config.node_count)).data));
             command("heal");
         }
         cut_links();
@@ -321,7 +323,7 @@ TEST(in_the_greatest_term_no_node_votes_for_a_second_leader) {
     for (enum quorum_policy policy = QUORUM_ACTIVE; policy <= QUORUM_MAJORITY; policy++) {
         prepare(config_of(3, policy, (struct timers){}), 42);
         safety_checker_init(&checker, &(struct trace_header){ .subject = &subject_builtin,
-                                                              .elect = sim.network.config });
+                                                              .cluster = sim.network.config });
         on_event = check_safety;
         for (uint8_t node = A; node <= C; node++)
             sim.network.node[node].hard_state.term = UINT32_MAX - 1;

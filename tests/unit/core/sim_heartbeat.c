@@ -39,7 +39,7 @@ static bool was_sent_as_leader(const struct event *send) {
 }
 
 static void compare_and_read(const struct event *event) {
-    for (uint8_t i = 0; i < seen.elect.nodes; i++)
+    for (uint8_t i = 0; i < seen.cluster.node_count; i++)
         assert_int_equal(seen.node[i].heartbeat_us, reading.heartbeat_us[i]);
 
     const uint8_t node = event->node;

@@ -1,7 +1,7 @@
 /* Tests how the simulator handles messages on a held link.  A hop takes 1. */
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/network/frame.h"
 #include "core/network/node_kind.h"
@@ -46,7 +46,7 @@ static void silent_nodes(void) {
                                              .next_timer_local_us = never,
                                              .handle_command = ignore_command,
                                              .links_changed = sim_links_changed };
-    const struct elect_config config =
+    const struct cluster_config config =
         config_of(3, QUORUM_NONE, (struct timers){ .hop_us = MS(1) });
 
     sim_init(&sim, &config, 1);

@@ -184,7 +184,7 @@ static void check_each_incident(const struct event *event) {
 
 /* Adds an incident without a recent cause, for which random faults are too frequent. */
 static void lose_messages_for_long(struct fault_plan *plan) {
-    assert_true(command_parse("loss 30", plan->config.nodes,
+    assert_true(command_parse("loss 30", plan->config.node_count,
                               &plan->commands[plan->command_count++].command));
     plan->is_recorded = true;
     plan->faults_end_us = 20 * plan->config.timers.lease_us;
@@ -202,10 +202,10 @@ TEST(random_incidents_are_short_and_in_order_and_end_with_the_leader) {
                                               .policy = (enum quorum_policy)(seed % QUORUM_COUNT),
                                               .timers = { .drift_ppm = DRIFT_PPM_DEFAULT } };
         plan_generate(&plan, &options, seed);
-        if (plan.config.nodes == NODES_MIN && seed < 80 && options.policy != QUORUM_NONE)
+        if (plan.config.node_count == NODES_MIN && seed < 80 && options.policy != QUORUM_NONE)
             lose_messages_for_long(&plan);
         state_init(&seen,
-                   &(struct trace_header){ .subject = &subject_builtin, .elect = plan.config });
+                   &(struct trace_header){ .subject = &subject_builtin, .cluster = plan.config });
         incident_init(&incident);
         on_event = check_each_incident;
         trial_execute(&trial, &plan, &(struct run_spec){}, &sink, &result);

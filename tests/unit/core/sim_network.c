@@ -372,12 +372,12 @@ static void write_event(const struct event *event) {
 enum { TRACE_BYTES = 400000 };
 
 static void run_every_command(char out[TRACE_BYTES]) {
-    header.elect = config_of(5, QUORUM_ACTIVE, (struct timers){});
-    elect_set_ring(&header.elect, header.ring, 5);
+    header.cluster = config_of(5, QUORUM_ACTIVE, (struct timers){});
+    elect_set_ring(&header.cluster, header.ring, 5);
     jsonl = text_init(out, TRACE_BYTES);
     jsonl_write_header(&header, &jsonl);
     text_append(&jsonl, "\n");
-    prepare(header.elect, header.seed);
+    prepare(header.cluster, header.seed);
     on_event = write_event;
     sim_start(&sim, &sink);
     FOR_EACH (line, "3.5 duplicate 30", "150 drift B 10000", "150 drift C -10000",

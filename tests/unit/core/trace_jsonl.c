@@ -4,7 +4,7 @@
 #include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/base/text.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/elect.h"
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"
@@ -85,7 +85,7 @@ static void event(const char *fields) {
 static const char *description(struct rule_set broken) {
     static char buffer[512];
     struct text text = text_init(buffer, sizeof buffer);
-    event_describe(&record.event, &(struct elect_config){ .broken_rules = broken }, &text);
+    event_describe(&record.event, &(struct cluster_config){ .broken_rules = broken }, &text);
     return buffer;
 }
 
@@ -182,7 +182,7 @@ TEST(a_check_that_a_broken_rule_skips_is_not_claimed) {
 
 TEST(the_list_version_is_written_only_with_active) {
     begin();
-    header.elect.policy = QUORUM_MAJORITY;
+    header.cluster.policy = QUORUM_MAJORITY;
     event("'lease','node':'B','term':4,'until_us':1700000,'votes':['B']");
 }
 
@@ -239,7 +239,7 @@ TEST(the_longest_lines_can_be_read_back) {
 static void parse(const char *quoted, struct text *out) {
     const char *line = json(quoted);
     header.subject = &subject_builtin;
-    header.elect = (struct elect_config){ .nodes = 3 };
+    header.cluster = (struct cluster_config){ .node_count = 3 };
     if (!read_bytes(line, strlen(line)))
         text_append(out, info.text);
 }
@@ -394,8 +394,9 @@ TEST(a_header_is_read) {
     SCRIPT(parse_header, "'ring':['B','A','C']");
     assert_true(record.kind == LINE_HEADER && record.header.seed == 42 &&
                 record.header.ring[0] == B);
-    assert_true(record.header.elect.nodes == 3 && record.header.elect.policy == QUORUM_MAJORITY);
-    assert_int_equal(record.header.elect.timers.round_us, 28000);
+    assert_true(record.header.cluster.node_count == 3 &&
+                record.header.cluster.policy == QUORUM_MAJORITY);
+    assert_int_equal(record.header.cluster.timers.round_us, 28000);
 }
 
 TEST(a_bad_header_is_rejected) {

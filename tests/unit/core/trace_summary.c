@@ -50,7 +50,7 @@ static void begin(const struct subject *subject, bool has_clients) {
     trace_begin_programs(fold);
     trace.header.subject = subject;
     system_setup(&trace.header)->has_clients = has_clients;
-    trace.header.elect.timers.vote_timeout_us = MS(100);
+    trace.header.cluster.timers.vote_timeout_us = MS(100);
     state_init(&cluster, &trace.header);
 
     intervals = (struct summary_intervals){ .put = on_interval };
@@ -107,7 +107,7 @@ static void put_store_role(uint8_t node, const char *role) {
 
 TEST(a_store_has_its_own_metrics_and_an_instance_does_not_connect_its_sides) {
     begin(&subject_service, true);
-    trace.header.elect.nodes = 4;
+    trace.header.cluster.node_count = 4;
     system_setup(&trace.header)->store_node_count = 3;
     system_setup(&trace.header)->works[0] = 'x';
     state_init(&cluster, &trace.header);
@@ -132,7 +132,7 @@ TEST(a_store_has_its_own_metrics_and_an_instance_does_not_connect_its_sides) {
 /* A, B and C are primaries from the start.  With four nodes, D is of this kind. */
 static void begin_primaries(uint8_t nodes, enum kind kind) {
     begin(&subject_system, true);
-    trace.header.elect.nodes = nodes;
+    trace.header.cluster.node_count = nodes;
     trace.header.programs.kinds.declared[kind] = set_intersect(set_of(3), set_all(nodes));
     text_copy(trace.header.programs.leader_mode, sizeof trace.header.programs.leader_mode, "many");
     state_init(&cluster, &trace.header);

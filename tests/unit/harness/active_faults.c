@@ -3,7 +3,7 @@
 #include "harness/random_faults/schedule.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/scenario/statement.h"
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
@@ -11,12 +11,12 @@
 #include "unit/notation.h"
 
 static struct active_faults active_faults;
-static struct elect_config config;
+static struct cluster_config config;
 
 static void no_faults(void) {
     config = config_of(3, QUORUM_NONE, (struct timers){ .hop_us = MS(1) });
     memset(&active_faults, 0, sizeof active_faults);
-    cuts_init(&active_faults.cuts, config.nodes);
+    cuts_init(&active_faults.cuts, config.node_count);
 }
 
 /* `until T STATEMENT by REPAIR` starts a fault.  `at T` prints the repair commands of the faults
@@ -26,7 +26,7 @@ static void step(const char *line, struct text *out) {
     static struct fault_template forms[SCHEDULE_CAPACITY];
     static char repairs[SCHEDULE_CAPACITY][40];
     static int count;
-    const struct selector_context context = { .elect = &config };
+    const struct selector_context context = { .cluster = &config };
     batch.count = 0;
 
     if (consume(&line, "until")) {

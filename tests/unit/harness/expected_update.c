@@ -12,7 +12,7 @@
 
 #include "unit/test.h"
 
-static struct trace_header header = { .subject = &subject_system, .elect.nodes = 3 };
+static struct trace_header header = { .subject = &subject_system, .cluster.node_count = 3 };
 static struct results results;
 static char content[2000], changes[2000];
 

@@ -18,8 +18,8 @@ static const struct fault_template faults[] = {
 };
 
 static bool is_drawn(const struct subject *subject, const struct fault_template *fault) {
-    const struct schedule_generator menu =
-        schedule_generator_for_run(&(struct trace_header){ .subject = subject, .elect.nodes = 3 });
+    const struct schedule_generator menu = schedule_generator_for_run(
+        &(struct trace_header){ .subject = subject, .cluster.node_count = 3 });
     for (uint64_t seed = 0; seed < 500; seed++) {
         if (schedule_generate(&menu, seed).faults[0].definition == fault)
             return true;

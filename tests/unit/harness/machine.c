@@ -8,7 +8,7 @@
 
 static int count_clusters(uint8_t nodes, double cores, int64_t memory_mib, int64_t disk_mib) {
     static struct trace_header header = { .subject = &subject_system };
-    header.elect.nodes = nodes;
+    header.cluster.node_count = nodes;
     system_setup(&header)->node_resources = (struct resources){ 100, 200, 50 };
 
     const struct machine machine = { .cores = 64,

@@ -164,9 +164,9 @@ static void assert_same_node(uint8_t node) {
 
 static void assert_same_ring(const struct explore_config *config) {
     assert_int_equal(explored.now_us, network.now_us);
-    for (uint8_t i = 0; i < config->elect.nodes; i++)
+    for (uint8_t i = 0; i < config->cluster.node_count; i++)
         assert_same_node(i);
-    if (config->elect.policy != QUORUM_ACTIVE)
+    if (config->cluster.policy != QUORUM_ACTIVE)
         return;
     assert_int_equal(explored.active_list.members.bits, network.membership.members.bits);
     assert_int_equal(explored.active_list.version, network.membership.version);
@@ -181,7 +181,7 @@ static void walk_both(struct setup setup, uint64_t seed) {
     rng_init(&rng, seed);
     explore_initial_state(&explored, &config, 0, &move_log);
     reduce_normalize(&explored);
-    network_init(&network, &config.elect);
+    network_init(&network, &config.cluster);
     network.transport = transmit;
     /* The clocks of a network differ on purpose, but those of a model state start together. */
     for (uint8_t i = 0; i < setup.nodes; i++)
@@ -193,8 +193,8 @@ static void walk_both(struct setup setup, uint64_t seed) {
         const struct move move = pick_move(&rng, moves, explore_enabled_moves(&explored, moves));
         /* A model state keeps the active list only if the policy uses it. */
         if (setup.policy != QUORUM_ACTIVE) {
-            membership_init(&network.membership, setup.nodes, &config.elect.timers,
-                            config.elect.broken_rules);
+            membership_init(&network.membership, setup.nodes, &config.cluster.timers,
+                            config.cluster.broken_rules);
         }
         mirror(move, setup.nodes, config.tick_us);
         explore_apply(&explored, move, &move_log);
@@ -265,7 +265,7 @@ static bool full_checker_finds_violation(void) {
     }
     for (int i = 0; i < found.count; i++) {
         if (property_applies(found.items[i].property, &subject_builtin,
-                             original.config->elect.policy))
+                             original.config->cluster.policy))
             return true;
     }
     return false;
@@ -298,7 +298,7 @@ static bool walk(struct setup setup, uint64_t seed) {
     struct rng rng;
     rng_init(&rng, seed);
     safety_checker_init(&full_checker, &(struct trace_header){ .subject = &subject_builtin,
-                                                               .elect = config.elect });
+                                                               .cluster = config.cluster });
     explore_initial_state(&original, &config, rng_next(&rng) % explore_initial_state_count(&config),
                           &original_log);
     assert_false(full_checker_finds_violation());
@@ -325,7 +325,7 @@ static bool walk(struct setup setup, uint64_t seed) {
                          state_checker_recovery_ticks(&original));
         for (uint8_t i = 0; i < setup.nodes; i++) {
             if (original.node[i].status != EXPLORE_NODE_DOWN)
-                elect_check_invariants(&original.node[i].elect, &config.elect);
+                elect_check_invariants(&original.node[i].elect, &config.cluster);
         }
         if (violated || assert_same_bytes() == 0)
             return false;

@@ -148,7 +148,7 @@ static void deliver_acks(struct explore_state *explored) {
         const struct inflight_message flight = explored->inflight[i];
         if (flight.message.kind == MESSAGE_ACKNOWLEDGEMENT && !flight.is_late &&
             reduce_ack_is_immediate(explored, flight.to, &flight.message)) {
-            elect_handle_ack(&explored->node[flight.to].elect, &explored->config->elect.timers,
+            elect_handle_ack(&explored->node[flight.to].elect, &explored->config->cluster.timers,
                              &flight.message, local_us(explored, flight.to));
         } else {
             explored->inflight[saved++] = flight;

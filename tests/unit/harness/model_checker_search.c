@@ -277,7 +277,7 @@ TEST(the_number_of_start_states_does_not_overflow) {
         config_for((struct setup)RING(5, MAJORITY, "1 kill", .drift = true, .any = true));
     uint64_t fewer = 0;
     for (int units = 20; units < 250; units++) {
-        config.elect.timers.vote_timeout_us = units * config.unit_us;
+        config.cluster.timers.vote_timeout_us = units * config.unit_us;
         assert_true(explore_initial_state_count(&config) > fewer ||
                     explore_initial_state_count(&config) == UINT64_MAX);
         fewer = explore_initial_state_count(&config);

@@ -33,19 +33,19 @@ AFTER_EACH_TEST {
 /* Small enough to search without reductions.  Seeds with pre-vote are 1, 5, 9 and so on. */
 static struct explore_config ring_for(int seed) {
     static const struct explore_config rings[] = {
-        { .elect.nodes = 3,
+        { .cluster.node_count = 3,
           .highest_term = 2,
           .queue_capacity = 1,
           .bound = { [BOUND_KILLS] = 1 } },
-        { .elect.nodes = 2,
+        { .cluster.node_count = 2,
           .highest_term = 2,
           .queue_capacity = 2,
           .bound = { [BOUND_KILLS] = 1 } },
-        { .elect.nodes = 3,
+        { .cluster.node_count = 3,
           .highest_term = 2,
           .queue_capacity = 2,
           .bound = { [BOUND_DUPLICATES] = 1 } },
-        { .elect.nodes = 3,
+        { .cluster.node_count = 3,
           .highest_term = 1,
           .queue_capacity = 2,
           .bound = { [BOUND_KILLS] = 1, [BOUND_LOSSES] = 1, [BOUND_DUPLICATES] = 1 } },
@@ -57,7 +57,8 @@ static struct explore_config ring_for(int seed) {
 
 static void check_program(const char *command, struct explore_config config) {
     program_check_close(&check);
-    check = (struct program_check){ .header = header_of_programs(config.elect.nodes, US_PER_MS, 0),
+    check = (struct program_check){ .header =
+                                        header_of_programs(config.cluster.node_count, US_PER_MS, 0),
                                     .config = config };
     check.header.engine = ENGINE_CHECK;
     if (program_check_run(&check, command, the_launcher(), &limits, &info) != ERR_NONE)
@@ -264,7 +265,7 @@ static void check_shell(const char *response) {
         "send ringleader state '\"term\":1,\"role\":\"'$role'\",\"memory\":'${n:=$m}; m=$n; done",
         SHELL, response);
     struct explore_config config = {
-        .elect.nodes = 2, .highest_term = 1, .queue_capacity = 2, .first_pass_states = 1
+        .cluster.node_count = 2, .highest_term = 1, .queue_capacity = 2, .first_pass_states = 1
     };
     config.properties = UINT32_MAX;
     config.bound[BOUND_DUPLICATES] = 1;

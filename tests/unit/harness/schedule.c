@@ -17,8 +17,8 @@ enum { SEEDS = 400 };
 static struct trace_header cluster_of(uint8_t members, uint8_t store_nodes) {
     struct trace_header header = {
         .subject = store_nodes > 0 ? &subject_service : &subject_system,
-        .elect = { .nodes = (uint8_t)(members + store_nodes),
-                   .timers.vote_timeout_us = 3 * US_PER_S },
+        .cluster = { .node_count = (uint8_t)(members + store_nodes),
+                     .timers.vote_timeout_us = 3 * US_PER_S },
     };
     system_setup(&header)->has_clients = store_nodes == 0;
     system_setup(&header)->store_node_count = store_nodes;
@@ -47,7 +47,7 @@ TEST(every_template_and_trigger_for_systems_is_generated_and_makes_a_valid_scena
 
         for (int i = 0; i < schedule.count; i++) {
             assert_true(statement_check_nodes(&scenario.line[script.injection_indexes[i]].statement,
-                                              header.elect.nodes, &error));
+                                              header.cluster.node_count, &error));
             for (int nth = 0; (form = fault_template_at(header.subject, nth)) != NULL; nth++)
                 is_drawn[nth] |= form == schedule.faults[i].definition;
             triggers |= 1u << schedule.faults[i].trigger;

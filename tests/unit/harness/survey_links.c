@@ -6,7 +6,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/timers.h"
 #include "core/checker/monitor.h"
 #include "core/network/make_event.h"
@@ -62,8 +62,8 @@ static void start_cluster(const char *roles) {
         nodes++;
 
     header = (struct trace_header){ .subject = &subject_system };
-    elect_set_ring(&header.elect, network_state, nodes);
-    header.elect.timers =
+    elect_set_ring(&header.cluster, network_state, nodes);
+    header.cluster.timers =
         timers_derive(nodes, QUORUM_NONE, &(struct timers){ .vote_timeout_us = 3 * US_PER_S });
     now_us = 0;
     monitor_init(&monitor, &header, NULL);
@@ -80,7 +80,7 @@ static bool all_differ;
 static void links_of(const char *roles, struct text *out) {
     static struct survey_links links;
     start_cluster(roles);
-    survey_links_find(&links, &monitor.state, state_leader(&monitor.state, now_us), all_differ);
+    survey_links_select(&links, &monitor.state, state_leader(&monitor.state, now_us), all_differ);
     for (int i = 0; i < links.count; i++)
         text_appendf(out, "%s%s%s", i > 0 ? " " : "", node_name(links.links[i].end[0].node),
                      node_name(links.links[i].end[1].node));

@@ -260,7 +260,7 @@ static void execute(const struct command *command) {
     if (row.plan.fault->survey->expected_impact > IMPACT_DISKS_WIPED && command_disturbs(command))
         put(event);
 
-    for (uint8_t i = 0; i < header.elect.nodes; i++) {
+    for (uint8_t i = 0; i < header.cluster.node_count; i++) {
         const struct state_node *node = &monitor.state.node[i];
         if (!set_has(command->nodes, i))
             continue;
@@ -313,7 +313,7 @@ static bool run_script(void) {
 /* Mirrors survey_run.c. */
 static void advance_row(void) {
     while (!has_ended && run_script()) {
-        const struct survey_action action = survey_row_next_action(&row, &monitor, now_us);
+        const struct survey_action action = survey_row_advance(&row, &monitor, now_us);
         const struct command compare = health_compare_command();
         if (action.kind == SURVEY_WAIT)
             return;
@@ -332,7 +332,7 @@ static void advance_row(void) {
 
 static void tick(void) {
     const struct node_set awake = state_running(&monitor.state);
-    for (uint8_t i = 0; i < header.elect.nodes; i++) {
+    for (uint8_t i = 0; i < header.cluster.node_count; i++) {
         const bool is_asked_to_stop = monitor.state.node[i].stop_cause == STOP_SHUTDOWN;
         if (set_has(awake, i) && is_asked_to_stop && fact_now(i, "lingers") == NULL)
             put(event_of(EVENT_STOP, i));
@@ -417,18 +417,18 @@ static void read_facts(const char *at) {
 static void begin_survey(uint8_t store_nodes) {
     begin_results();
     memset(&row, 0, sizeof row);
-    header = (struct trace_header){
-        .engine = ENGINE_THREADS,
-        .subject = &subject_service,
-        .elect = { .nodes = instances + store_nodes, .timers.vote_timeout_us = 10 * US_PER_S },
-        .programs = { .command = "./service", .overlap_us = WORK_DEFAULT_OVERLAP_US }
-    };
+    header = (struct trace_header){ .engine = ENGINE_THREADS,
+                                    .subject = &subject_service,
+                                    .cluster = { .node_count = instances + store_nodes,
+                                                 .timers.vote_timeout_us = 10 * US_PER_S },
+                                    .programs = { .command = "./service",
+                                                  .overlap_us = WORK_DEFAULT_OVERLAP_US } };
     *system_setup(&header) = (struct system_setup){ .works = "job",
                                                     .store_node_count = store_nodes,
                                                     .failover_us = 10 * US_PER_S };
-    for (uint8_t i = 0; i < header.elect.nodes; i++) {
+    for (uint8_t i = 0; i < header.cluster.node_count; i++) {
         header.ring[i] = i;
-        header.elect.next[i] = (uint8_t)((i + 1) % header.elect.nodes);
+        header.cluster.next[i] = (uint8_t)((i + 1) % header.cluster.node_count);
     }
 }
 
@@ -492,14 +492,14 @@ static void run_row(const char *line) {
             (setup->lease_us > 0 ? setup->lease_us : 10 * US_PER_S) + 2 * setup->every_us;
     }
 
-    header.elect.timers.vote_timeout_us = setup->failover_us;
+    header.cluster.timers.vote_timeout_us = setup->failover_us;
     row_run = (struct campaign_run){ .private_data = &row, .spec.header = header };
     expected_prepare_run(&expected, is_update, &row_run);
     monitor_init(&monitor, &row_run.spec.header, NULL);
     monitor.expected_violations = row_run.spec.allowed_violations;
     system_state(&monitor.state)->health.compares_data = setup->has_clients;
     now_us = script.count = script_line = 0;
-    for (uint8_t i = 0; i < header.elect.nodes; i++)
+    for (uint8_t i = 0; i < header.cluster.node_count; i++)
         put(event_of(EVENT_START, i));
 
     for (has_ended = false; !has_ended; tick()) {

@@ -10,7 +10,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/quorum.h"
 #include "core/election/rules.h"
 #include "core/election/timers.h"
@@ -73,7 +73,7 @@ static void check_command(const struct command *command) {
     struct text written = text_local(256), again = text_local(256);
     struct command read;
     command_print(command, &written);
-    if (!command_parse(written.data, plan.config.nodes, &read))
+    if (!command_parse(written.data, plan.config.node_count, &read))
         fail_msg("%s", written.data);
     command_print(&read, &again);
     assert_string_equal(written.data, again.data);
@@ -107,11 +107,12 @@ static uint32_t check_commands(const struct fault_plan *executed_plan) {
 TEST(a_plan_without_one_node_has_a_ring_of_the_others_and_the_same_timers) {
     for (uint64_t seed = 0; seed < 20; seed++) {
         run_seed(QUORUM_ACTIVE, seed);
-        const struct elect_config before = plan.config;
-        assert_int_equal(plan_remove_node(&plan, seed % before.nodes), before.nodes > NODES_MIN);
-        if (before.nodes == NODES_MIN)
+        const struct cluster_config before = plan.config;
+        assert_int_equal(plan_remove_node(&plan, seed % before.node_count),
+                         before.node_count > NODES_MIN);
+        if (before.node_count == NODES_MIN)
             continue;
-        assert_int_equal(plan.config.nodes, before.nodes - 1);
+        assert_int_equal(plan.config.node_count, before.node_count - 1);
         assert_int_equal(plan.config.timers.vote_timeout_us, before.timers.vote_timeout_us);
         for (int i = 0; i < plan.command_count; i++)
             check_command(&plan.commands[i].command);
@@ -119,7 +120,7 @@ TEST(a_plan_without_one_node_has_a_ring_of_the_others_and_the_same_timers) {
         uint8_t node = A;
         for (; !set_has(met, node); node = plan.config.next[node])
             met = set_with(met, node);
-        assert_true(node == A && set_equal(met, set_all(plan.config.nodes)));
+        assert_true(node == A && set_equal(met, set_all(plan.config.node_count)));
     }
 }
 
@@ -177,7 +178,7 @@ static void survives(enum quorum_policy policy) {
         half_connected += !cuts_are_clean(&state->cuts) && state_has_connected_quorum(state);
         assert_true(
             trial.recorded.has_permanent_faults ||
-            (!cuts_any(&state->cuts) && set_count(state_running(state)) == plan.config.nodes));
+            (!cuts_any(&state->cuts) && set_count(state_running(state)) == plan.config.node_count));
     }
 
     if (policy != QUORUM_NONE) {

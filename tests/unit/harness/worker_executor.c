@@ -21,11 +21,11 @@ enum { FAKES_MAX = 3, NEVER = 99, HUGE_COST = 1000000 };
 
 struct fake {
     int priority;
-    int waits_for; /* waits until this many jobs have started */
+    int waits_for; /* waits until this many runs have started */
     int64_t millicores;
     bool dies, is_uncertain;
 
-    int found_running; /* result: the number of running jobs, including this one */
+    int found_running; /* result: the number of active runs, including this one */
 };
 
 static struct {
@@ -34,8 +34,8 @@ static struct {
 } *shared;
 
 static void *pool;
-static struct job *jobs[FAKES_MAX];
-static int job_count;
+static struct pending_run *pending_runs[FAKES_MAX];
+static int pending_count;
 
 static void run_fake(const struct campaign *unused, struct campaign_run *run) {
     struct fake *fake = run->private_data;
@@ -43,7 +43,7 @@ static void run_fake(const struct campaign *unused, struct campaign_run *run) {
     fake->found_running += ++shared->running;
     text_copy(shared->dir, sizeof shared->dir, programs_launcher.dir);
     run->spec.on_phase("failover");
-    printf("job %d", ++shared->begun);
+    printf("run %d", ++shared->begun);
 
     while (shared->begun < fake->waits_for)
         (void)sys_poll(NULL, 0, 10 * NS_PER_MS);
@@ -66,39 +66,39 @@ static void open_pool(int width) {
 AFTER_EACH_TEST {
     worker_executor.interrupt(pool);
     worker_executor.close(pool);
-    while (job_count > 0)
-        campaign_run_release(&jobs[--job_count]->run);
+    while (pending_count > 0)
+        campaign_run_release(&pending_runs[--pending_count]->run);
 
     launcher_close(&programs_launcher);
     munmap(shared, sizeof *shared);
 }
 
 static void add(struct fake fake) {
-    struct job *job = calloc(1, sizeof *job + sizeof fake);
-    assert_non_null(job);
-    job->campaign = &campaign;
-    job->reference_count = 1;
-    job->run.order.position = (uint64_t)job_count;
-    job->run.priority = fake.priority;
-    job->run.spec.header.subject = &subject_system;
-    job->run.spec.header.elect.nodes = 3;
-    system_setup(&job->run.spec.header)->node_resources.millicores = fake.millicores;
-    text_copy(job->run.name, sizeof job->run.name, "kill");
-    job->run.private_data = memcpy(job->private_data, &fake, sizeof fake);
+    struct pending_run *pending = calloc(1, sizeof *pending + sizeof fake);
+    assert_non_null(pending);
+    pending->campaign = &campaign;
+    pending->reference_count = 1;
+    pending->run.order.position = (uint64_t)pending_count;
+    pending->run.priority = fake.priority;
+    pending->run.spec.header.subject = &subject_system;
+    pending->run.spec.header.cluster.node_count = 3;
+    system_setup(&pending->run.spec.header)->node_resources.millicores = fake.millicores;
+    text_copy(pending->run.name, sizeof pending->run.name, "kill");
+    pending->run.private_data = memcpy(pending->private_data, &fake, sizeof fake);
 
-    jobs[job_count++] = job;
-    assert_int_equal(worker_executor.add(pool, job, &(struct err_info){}), ERR_NONE);
+    pending_runs[pending_count++] = pending;
+    assert_int_equal(worker_executor.add(pool, pending, &(struct err_info){}), ERR_NONE);
 }
 
-/* Returns the index of the next job that ends. */
+/* Returns the index of the next run that ends. */
 static uint64_t next_ended(void) {
-    const struct job *job = NULL;
-    while (job == NULL)
-        job = worker_executor.collect(pool);
-    return job->run.order.position;
+    const struct pending_run *pending = NULL;
+    while (pending == NULL)
+        pending = worker_executor.collect(pool);
+    return pending->run.order.position;
 }
 
-/* Terminates only if both jobs run concurrently. */
+/* Terminates only if both runs run concurrently. */
 static void run_two_in_parallel(int width, struct fake fake) {
     fake.waits_for = 2;
     open_pool(width);
@@ -109,10 +109,10 @@ static void run_two_in_parallel(int width, struct fake fake) {
 }
 
 static const struct fake *fake_at(int index) {
-    return jobs[index]->run.private_data;
+    return pending_runs[index]->run.private_data;
 }
 
-TEST(jobs_start_by_priority_and_bring_their_output) {
+TEST(runs_start_by_priority_and_bring_their_output) {
     open_pool(1);
     add((struct fake){});
     add((struct fake){ .priority = 5 });
@@ -121,18 +121,18 @@ TEST(jobs_start_by_priority_and_bring_their_output) {
     assert_int_equal(next_ended(), 1);
     assert_int_equal(next_ended(), 0);
     assert_int_equal(next_ended(), 2);
-    assert_string_equal(jobs[2]->stdout_text, "job 3");
+    assert_string_equal(pending_runs[2]->stdout_text, "run 3");
     assert_int_equal(fake_at(2)->found_running, 1);
 }
 
-TEST(cheap_jobs_run_in_parallel_and_only_once_even_if_the_machine_was_busy) {
+TEST(cheap_runs_run_in_parallel_and_only_once_even_if_the_machine_was_busy) {
     run_two_in_parallel(0, (struct fake){ .millicores = 1, .is_uncertain = true });
 
     assert_int_equal(shared->begun, 2);
-    assert_int_equal(jobs[0]->run.result.cause, CAUSE_BUSY_MACHINE);
+    assert_int_equal(pending_runs[0]->run.result.cause, CAUSE_BUSY_MACHINE);
 }
 
-TEST(a_job_that_costs_more_than_the_machine_has_runs_alone) {
+TEST(a_run_that_costs_more_than_the_machine_has_runs_alone) {
     open_pool(0);
     add((struct fake){ .millicores = HUGE_COST, .waits_for = NEVER });
     add((struct fake){ .millicores = 1 });
@@ -141,37 +141,37 @@ TEST(a_job_that_costs_more_than_the_machine_has_runs_alone) {
     assert_null(worker_executor.collect(pool));
 
     struct text progress = text_local(200);
-    worker_executor.describe_jobs(pool, &progress);
+    worker_executor.describe_runs(pool, &progress);
     EXPECT_TEXT(progress.data, "kill [...] s  failover\n");
-    assert_false(jobs[1]->run.has_worker);
+    assert_false(pending_runs[1]->run.has_worker);
 
     worker_executor.interrupt(pool);
     (void)next_ended();
     (void)next_ended();
-    assert_false(jobs[1]->has_result);
+    assert_false(pending_runs[1]->has_result);
 }
 
-TEST(the_number_of_jobs_overrides_the_cost) {
+TEST(the_number_of_runs_overrides_the_cost) {
     run_two_in_parallel(2, (struct fake){ .millicores = HUGE_COST });
     assert_int_equal(fake_at(1)->found_running, 2);
 }
 
-TEST(a_worker_that_dies_costs_only_its_job_and_leaves_no_dir) {
+TEST(a_worker_that_dies_costs_only_its_run_and_leaves_no_dir) {
     open_pool(1);
     add((struct fake){ .dies = true });
     add((struct fake){});
 
     assert_int_equal(next_ended(), 0);
-    EXPECT_TEXT(jobs[0]->run.result.info.text,
+    EXPECT_TEXT(pending_runs[0]->run.result.info.text,
                 "the run was not finished: its process was killed[...]");
-    assert_false(jobs[0]->is_fatal);
+    assert_false(pending_runs[0]->is_fatal);
     assert_int_equal(access(shared->dir, F_OK), -1);
 
     assert_int_equal(next_ended(), 1);
-    assert_string_equal(jobs[1]->stdout_text, "job 2");
+    assert_string_equal(pending_runs[1]->stdout_text, "run 2");
 }
 
-TEST(a_cancelled_job_is_stopped_and_gives_no_result) {
+TEST(a_cancelled_run_is_stopped_and_gives_no_result) {
     open_pool(1);
     add((struct fake){ .waits_for = NEVER });
     add((struct fake){});
@@ -179,8 +179,8 @@ TEST(a_cancelled_job_is_stopped_and_gives_no_result) {
     while (shared->begun == 0)
         assert_null(worker_executor.collect(pool));
 
-    worker_executor.cancel(pool, jobs[0]);
-    worker_executor.cancel(pool, jobs[1]);
+    worker_executor.cancel(pool, pending_runs[0]);
+    worker_executor.cancel(pool, pending_runs[1]);
     assert_int_equal(next_ended(), 2);
     assert_int_equal(shared->begun, 2);
 }

@@ -14,7 +14,7 @@ static const struct command_info jam = { .keyword = "jam",
                                          .help = "a link jams",
                                          .shape = SHAPE_PAIR };
 static const struct trace_header header = { .subject = &toy,
-                                            .elect.nodes = 3,
+                                            .cluster.node_count = 3,
                                             .programs.command = "toy" };
 
 TEST(the_title_has_the_name_of_the_subject) {

@@ -304,9 +304,9 @@ static struct cache *explore(uint8_t nodes, bool symmetry, const char *response)
     check = (struct program_check){
         .header = { .engine = ENGINE_CHECK,
                     .subject = &subject_program,
-                    .elect = { .nodes = nodes },
+                    .cluster = { .node_count = nodes },
                     .ring = { 0, 1, 2 } },
-        .config = { .elect = { .nodes = nodes },
+        .config = { .cluster = { .node_count = nodes },
                     .bound = { 1 },
                     .highest_term = 2,
                     .queue_capacity = 2,

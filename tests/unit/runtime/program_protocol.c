@@ -14,7 +14,7 @@
 
 #include "unit/test.h"
 
-static struct trace_header header = { .subject = &subject_program, .elect = { .nodes = 3 } };
+static struct trace_header header = { .subject = &subject_program, .cluster = { .node_count = 3 } };
 static struct parsed_line parsed;
 
 static void swap_quotes(char *at) {

@@ -114,7 +114,7 @@ TEST(a_model_check_that_cannot_schedule_a_program_does_not_blame_it) {
     static struct program_check check;
     const struct search_limits limits = {};
     check.header = header_of_programs(2, 5000, 1);
-    check.config.elect = check.header.elect;
+    check.config.cluster = check.header.cluster;
     wait_at_most(1);
     const enum err err =
         program_check_run(&check, "cat > /dev/null", the_launcher(), &limits, &info);

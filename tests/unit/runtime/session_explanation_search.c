@@ -69,7 +69,7 @@ static bool has(enum explanation_kind kind) {
 static void fail_about(const struct event *event, const char *problem) {
     char line_text[400];
     struct text text = text_init(line_text, sizeof line_text);
-    event_describe(event, &(struct elect_config){}, &text);
+    event_describe(event, &(struct cluster_config){}, &text);
     print_error("seed %llu, event %llu at %lld us: %s: %s\n", (unsigned long long)plan.seed,
                 (unsigned long long)event->seq, (long long)event->t_us, line_text, problem);
     for (int i = 0; i < explanation.count; i++) {

@@ -352,7 +352,7 @@ static void interact(const char *line, struct text *out) {
             text_append(out, out->length > 0 ? "; " : "");
             if (event.kind == EVENT_COMMAND)
                 text_appendf(out, "%s ", short_duration(event.t_us).data);
-            event_describe(&event, &(struct elect_config){}, out);
+            event_describe(&event, &(struct cluster_config){}, out);
         }
     }
 }

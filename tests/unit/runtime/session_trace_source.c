@@ -46,7 +46,7 @@ static void read_path(const char *path, struct text *out) {
         text_appendf(out, "%d read, ", count);
         if (err == ERR_NONE) {
             assert_int_equal(trace_source.lines.consumed_bytes, trace_source.lines.file_bytes);
-            text_appendf(out, "%d nodes, %s, %d elections", trace_source.header.elect.nodes,
+            text_appendf(out, "%d nodes, %s, %d elections", trace_source.header.cluster.node_count,
                          short_duration(trace_source.last_t_us).data,
                          (int)trace_source.verdict.elections);
         }
@@ -130,7 +130,7 @@ TEST(a_missing_file_is_rejected) {
 enum { MANY = 20 * HISTORY_BLOCK_EVENTS + 100, START_EVERY = 3000 };
 
 static const struct trace_header header = { .subject = &subject_builtin,
-                                            .elect = { .nodes = 3, .next = { 1, 2, 0 } },
+                                            .cluster = { .node_count = 3, .next = { 1, 2, 0 } },
                                             .ring = { 0, 1, 2 } };
 static struct history history;
 static struct history_cursor cursor;

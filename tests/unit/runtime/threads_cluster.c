@@ -82,7 +82,7 @@ TEST(a_paused_leader_does_nothing_and_resumes_to_find_its_lease_over) {
     wait_for(text_temp("%s pause", node_name(old)));
     cluster_pause(cluster, false);
 
-    const int64_t until_us = event.t_us + 2 * timers_recovery_us(&ring.elect.timers);
+    const int64_t until_us = event.t_us + 2 * timers_recovery_us(&ring.cluster.timers);
     while (next_before(until_us))
         assert_it_did_nothing(old);
     submit(text_temp("resume %s", node_name(old)));
@@ -132,7 +132,7 @@ TEST(on_lossy_links_every_message_is_either_delivered_or_dropped) {
     submit("loss 0");
     submit("kill A B C");
     RUN_UNTIL(TOTAL(EVENT_STOP) == 3 && delivered_or_dropped() >= TOTAL(EVENT_SEND));
-    run_for(20 * ring.elect.timers.hop_us);
+    run_for(20 * ring.cluster.timers.hop_us);
     assert_int_equal(TOTAL(EVENT_SEND), delivered_or_dropped());
 }
 

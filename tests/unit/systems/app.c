@@ -170,9 +170,9 @@ static void prepare(int max_downtime_ms) {
     after_each_test = reset_options;
     header = (struct trace_header){ .subject = &subject_system,
                                     .engine = ENGINE_THREADS,
-                                    .elect = { .nodes = 3, .policy = QUORUM_NONE },
+                                    .cluster = { .node_count = 3, .policy = QUORUM_NONE },
                                     .max_downtime_us = MS(max_downtime_ms) };
-    header.elect.timers.vote_timeout_us = MS(1000);
+    header.cluster.timers.vote_timeout_us = MS(1000);
     system_setup(&header)->has_app = true;
     system_setup(&header)->control = control;
     assert_true(text_copy_exact(system_setup(&header)->works, PATTERN_BYTES, works));

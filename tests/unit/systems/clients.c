@@ -58,7 +58,7 @@ static void write_for(int ms, enum write_handling a, enum write_handling b) {
 
 /* Runs the read-backs that are due.  B has only the writes before number `b_has`. */
 static void read_back(uint64_t b_has, bool succeeds) {
-    const struct node_set asked = clients_next_reads(&clients, set_all(2), set_of(leader));
+    const struct node_set asked = clients_begin_reads(&clients, set_all(2), set_of(leader));
     for (uint8_t node = A; node <= B; node++) {
         if (!set_has(asked, node))
             continue;
@@ -114,7 +114,7 @@ TEST(writes_missing_on_a_primary_that_lags_behind_another_are_not_lost) {
     write_for(2000, KEEPS, KEEPS);
 
     /* B has all its own writes, but none of A's yet. */
-    assert_true(set_has(clients_next_reads(&clients, set_of(B), set_all(2)), B));
+    assert_true(set_has(clients_begin_reads(&clients, set_of(B), set_all(2)), B));
     for (size_t n = 1; n <= clients.count; n++) {
         if (clients.writes[n - 1].node == B)
             clients_record_found(&clients, B, n);
@@ -285,7 +285,7 @@ static void look_up_for(int ms, enum write_handling a_writes, enum read_view a_s
     for (; ms > 0; ms -= WRITE_INTERVAL_US / US_PER_MS) {
         write_for(100, a_writes, KEEPS);
         for (uint8_t node = A; node <= B; node++) {
-            const size_t number = clients_next_lookup(&clients, node);
+            const size_t number = clients_begin_lookup(&clients, node);
             const enum read_view read_view = node == A ? a_sees : SEES_DURABLE;
             if (number == 0)
                 continue;
@@ -367,7 +367,7 @@ TEST(nothing_is_written_or_looked_up_once_leaders_are_read_apart) {
     look_up_for(3000, KEEPS, SEES_DURABLE);
     clients.now_us += US_PER_S;
     assert_int_not_equal(clients_next_write(&clients, A), 0);
-    assert_int_not_equal(clients_next_lookup(&clients, A), 0);
+    assert_int_not_equal(clients_begin_lookup(&clients, A), 0);
 
     clients_read_separately(&clients, set_all(2));
     clients_complete_write(&clients, A, true, B);

@@ -35,7 +35,7 @@ TEST(a_leader_in_a_new_term_must_last_twice_as_long_as_the_one_before) {
  * seconds. */
 static int64_t wait_timeout_s(int64_t failover_s, int64_t specified_s) {
     static struct trace_header header = { .subject = &subject_system };
-    header.elect.timers.vote_timeout_us = failover_s * US_PER_S;
+    header.cluster.timers.vote_timeout_us = failover_s * US_PER_S;
     header.programs.wait_timeout_us = specified_s * US_PER_S;
     return header_wait_timeout_us(&header) / US_PER_S;
 }

@@ -72,8 +72,8 @@ static void serve(int length_ms) {
 static void begin(void) {
     struct trace_header header = { .subject = &subject_system,
                                    .engine = ENGINE_THREADS,
-                                   .elect = { .nodes = 3, .policy = QUORUM_NONE } };
-    header.elect.timers.vote_timeout_us = MS(1000);
+                                   .cluster = { .node_count = 3, .policy = QUORUM_NONE } };
+    header.cluster.timers.vote_timeout_us = MS(1000);
     system_setup(&header)->compares_members = true;
     monitor_init(&monitor, &header, NULL);
 

@@ -51,9 +51,9 @@ enum { BEGINS = 1, PLAIN_ENDS = 2, NO_EVERY = 4, NO_GROUP = 8, NOT_READY = 16 };
 static void begin_service(unsigned options) {
     static struct trace_header header;
     header = (struct trace_header){ .subject = &subject_service, .engine = ENGINE_THREADS };
-    header.elect.nodes = 4;
-    header.elect.policy = QUORUM_NONE;
-    header.elect.timers.vote_timeout_us = MS(12000);
+    header.cluster.node_count = 4;
+    header.cluster.policy = QUORUM_NONE;
+    header.cluster.timers.vote_timeout_us = MS(12000);
     header.programs.overlap_us = OVERLAP_FORBIDDEN_US;
 
     struct system_setup *setup = system_setup(&header);

@@ -94,7 +94,7 @@ static void start(void) {
     violated = PROPERTY_COUNT;
     header = (struct trace_header){ .subject = &subject_system,
                                     .engine = ENGINE_THREADS,
-                                    .elect = { .nodes = 3, .policy = QUORUM_NONE } };
+                                    .cluster = { .node_count = 3, .policy = QUORUM_NONE } };
     state_init(&run, &header);
     for (uint8_t node = A; node <= C; node++) {
         now_us = -US_PER_S;

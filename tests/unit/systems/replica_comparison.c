@@ -8,7 +8,7 @@
 #include "unit/notation.h"
 
 static struct clients clients;
-static struct comparison comparison;
+static struct replica_comparison comparison;
 static struct node_set leaders;
 static char result[NODES_MAX][EVENT_TEXT_BYTES];
 
@@ -33,14 +33,14 @@ static void write_one(bool is_acknowledged) {
 /* Returns the members that are read. */
 static struct node_set step(int after_ms) {
     clients.now_us += MS(after_ms);
-    return comparison_step(&comparison, set_all(3), leaders);
+    return replica_comparison_step(&comparison, set_all(3), leaders);
 }
 
 /* Each digit is a number in the member's data. */
 static void reply(uint8_t node, const char *digits) {
     for (; *digits != '\0'; digits++)
-        comparison_handle_line(&comparison, node, text_temp("%c", *digits));
-    comparison_end_read(&comparison, node, NULL);
+        replica_comparison_handle_line(&comparison, node, text_temp("%c", *digits));
+    replica_comparison_end_read(&comparison, node, NULL);
 }
 
 static void reply_all(const char *of_a, const char *of_b, const char *of_c) {
@@ -54,13 +54,13 @@ static void reply_all(const char *of_a, const char *of_b, const char *of_c) {
 static void begin(struct node_set leading) {
     static struct event_sink sink = { record };
     clients = (struct clients){ .sink = &sink };
-    comparison = (struct comparison){ .clients = &clients };
+    comparison = (struct replica_comparison){ .clients = &clients };
     leaders = leading;
     memset(result, 0, sizeof result);
 
     write_one(true);
     write_one(false);
-    comparison_request(&comparison);
+    replica_comparison_request(&comparison);
     assert_true(set_is_empty(step(1))); /* it waits for a new write */
 
     write_one(true);
@@ -131,8 +131,8 @@ TEST(nothing_matches_a_leader_whose_read_has_failed) {
 
 TEST(a_word_replaces_the_numbers) {
     begin(set_of(A));
-    comparison_handle_line(&comparison, B, "in-sync");
-    comparison_handle_line(&comparison, C, "no-data");
+    replica_comparison_handle_line(&comparison, B, "in-sync");
+    replica_comparison_handle_line(&comparison, C, "no-data");
     reply_all("13", "", "");
     assert_true(set_equal(comparison.matched, set_all(3)));
 }
@@ -142,15 +142,15 @@ static void begin_without_clients(void) {
     begin(set_of(A));
     clients_free(&clients);
     clients = (struct clients){ .sink = clients.sink };
-    comparison = (struct comparison){ .clients = &clients, .is_by_status = true };
-    comparison_request(&comparison);
+    comparison = (struct replica_comparison){ .clients = &clients, .is_by_status = true };
+    replica_comparison_request(&comparison);
     assert_true(set_equal(step(1), set_all(3)));
 }
 
 TEST(without_clients_only_a_status_matches) {
     begin_without_clients();
-    comparison_handle_line(&comparison, A, "in-sync");
-    comparison_handle_line(&comparison, B, "in-sync");
+    replica_comparison_handle_line(&comparison, A, "in-sync");
+    replica_comparison_handle_line(&comparison, B, "in-sync");
     reply_all("", "", "1");
     assert_true(set_equal(comparison.matched, set_all(2)));
     assert_non_null(strstr(result[C], "expected `in-sync`"));
@@ -159,18 +159,18 @@ TEST(without_clients_only_a_status_matches) {
 TEST(without_clients_a_change_of_role_withdraws_every_match) {
     begin_without_clients();
     for (uint8_t node = A; node <= C; node++)
-        comparison_handle_line(&comparison, node, "in-sync");
+        replica_comparison_handle_line(&comparison, node, "in-sync");
     reply_all("", "", "");
     assert_true(set_equal(comparison.matched, set_all(3)));
 
-    comparison_handle_role_change(&comparison, C);
+    replica_comparison_handle_role_change(&comparison, C);
     assert_true(set_is_empty(comparison.matched));
     assert_true(set_equal(step(1), set_all(3)));
 }
 
 TEST(a_read_from_before_the_request_does_not_count) {
     begin(set_of(A));
-    comparison_request(&comparison);
+    replica_comparison_request(&comparison);
     reply_all("13", "13", "13");
     assert_string_equal(result[B], "");
 }
@@ -178,7 +178,7 @@ TEST(a_read_from_before_the_request_does_not_count) {
 TEST(a_change_of_role_withdraws_a_match) {
     begin(set_of(A));
     reply_all("13", "13", "13");
-    comparison_handle_role_change(&comparison, B);
+    replica_comparison_handle_role_change(&comparison, B);
     assert_string_equal(result[B], "B must be compared with the leader again");
     assert_true(set_equal(step(3000), set_all(2)));
 }

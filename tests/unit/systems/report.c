@@ -22,7 +22,7 @@
 
 /* Returns the height of the bar for a second in which three nodes report 50 writes. */
 static int drawn_writes(bool has_external_client) {
-    struct trace_header header = { .subject = &subject_system, .elect.nodes = 3 };
+    struct trace_header header = { .subject = &subject_system, .cluster.node_count = 3 };
     system_setup(&header)->has_external_client = has_external_client;
     struct run_record *record = run_record_new(&header);
     assert_non_null(record);
@@ -57,7 +57,7 @@ static void put_app(struct run_record *record, enum system_event_kind kind, int6
 /* Records 20 s in which the application succeeds `count` times every gap_ms, and then 20 s in which
  * it succeeds half as often, and fails ten times as often. */
 static struct run_record *record_app(int gap_ms, uint32_t count) {
-    struct trace_header header = { .subject = &subject_system, .elect.nodes = 3 };
+    struct trace_header header = { .subject = &subject_system, .cluster.node_count = 3 };
     system_setup(&header)->has_app = true;
     struct run_record *record = run_record_new(&header);
     assert_non_null(record);
@@ -116,7 +116,7 @@ TEST(no_bar_of_a_sparse_application_is_empty_by_chance) {
 }
 
 TEST(the_scenario_that_repeats_a_run_explains_its_failover_and_has_no_ring) {
-    struct trace_header header = { .subject = &subject_system, .elect.nodes = 3 };
+    struct trace_header header = { .subject = &subject_system, .cluster.node_count = 3 };
     *system_setup(&header) =
         (struct system_setup){ .system_version = "Toy 1.0", .failover_us = US_PER_S };
     struct run_record *record = run_record_new(&header);
@@ -134,7 +134,7 @@ TEST(the_scenario_that_repeats_a_run_explains_its_failover_and_has_no_ring) {
 }
 
 TEST(a_note_with_non_ascii_text_ends_with_its_line) {
-    struct trace_header header = { .subject = &subject_system, .elect.nodes = 3 };
+    struct trace_header header = { .subject = &subject_system, .cluster.node_count = 3 };
     system_setup(&header)->assignment =
         (struct config_assignment){ .same_identity = "AB\tidentité\nBC\tname\n" };
     struct run_record *record = run_record_new(&header);

@@ -63,10 +63,10 @@ static struct event *add_system_event(enum system_event_kind kind, uint8_t node,
 static void begin_service(bool is_belief, int64_t overlap_us) {
     header = (struct trace_header){ .subject = &subject_service,
                                     .engine = ENGINE_THREADS,
-                                    .elect = { .nodes = 4, .policy = QUORUM_NONE },
+                                    .cluster = { .node_count = 4, .policy = QUORUM_NONE },
                                     .programs = { .overlap_us = overlap_us } };
     system_setup(&header)->store_node_count = 1;
-    header.elect.timers.vote_timeout_us = MS(10000);
+    header.cluster.timers.vote_timeout_us = MS(10000);
     text_copy(is_belief ? system_setup(&header)->begins : system_setup(&header)->works,
               PATTERN_BYTES, "x");
 

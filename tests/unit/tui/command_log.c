@@ -161,7 +161,7 @@ TEST(a_saved_scenario_passes_unless_the_run_had_a_violation) {
     rng_init(&chance, 7);
     for (int i = 0; i < 45; i++) {
         open_with_leader(policies[i % 3]);
-        const enum quorum_policy policy = session.header.elect.policy;
+        const enum quorum_policy policy = session.header.cluster.policy;
         act_at_random(&chance);
         const int code = exit_of(parsed(), policy);
         const bool has_damage = strstr(written(), "was violated") != NULL;

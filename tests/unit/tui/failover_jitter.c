@@ -4,7 +4,7 @@
 #include "core/base/node.h"
 #include "core/base/rng.h"
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"
 #include "core/election/timers.h"
@@ -23,7 +23,7 @@ static struct rng chance;
 static bool jitter_per_message; /* otherwise a link keeps its delay until the next kill */
 static int retries, candidates; /* since the last kill */
 
-static struct elect_config dashboard_config(uint8_t nodes, enum quorum_policy policy) {
+static struct cluster_config dashboard_config(uint8_t nodes, enum quorum_policy policy) {
     static struct tui_options options;
     static struct next_run run;
     settings_init(&options.settings);
@@ -31,7 +31,7 @@ static struct elect_config dashboard_config(uint8_t nodes, enum quorum_policy po
     options.settings.quorum = policy;
     options.settings.specified_mask |= SETTING_BIT(NODES) | SETTING_BIT(QUORUM);
     assert_int_equal(next_run_prepare_first(&run, &options), 0);
-    return run.header.elect;
+    return run.header.cluster;
 }
 
 static void randomize_delay(uint8_t from, uint8_t to) {
@@ -39,8 +39,8 @@ static void randomize_delay(uint8_t from, uint8_t to) {
 }
 
 static void randomize_all_delays(void) {
-    for (uint8_t from = 0; from < sim.network.config.nodes; from++) {
-        for (uint8_t to = 0; to < sim.network.config.nodes; to++)
+    for (uint8_t from = 0; from < sim.network.config.node_count; from++) {
+        for (uint8_t to = 0; to < sim.network.config.node_count; to++)
             randomize_delay(from, to);
     }
 }
@@ -72,7 +72,7 @@ static bool failover_is_clean(void) {
 static void revive_one(void) {
     uint8_t node;
     do {
-        node = (uint8_t)rng_below(&chance, sim.network.config.nodes);
+        node = (uint8_t)rng_below(&chance, sim.network.config.node_count);
     } while (sim.network.node[node].alive);
     command(text_temp("revive %s", node_name(node)));
     run_for(timers_join_delay_us(timers));
@@ -80,8 +80,8 @@ static void revive_one(void) {
 
 /* Kills one leader after another, and returns how many of the failovers were not clean.  Nodes are
  * revived at random, and whenever the next kill would leave no quorum. */
-static int count_retried_failovers(const struct elect_config *config, uint64_t seed) {
-    const int down_max = (config->nodes - 1) / (config->policy == QUORUM_MAJORITY ? 2 : 1);
+static int count_retried_failovers(const struct cluster_config *config, uint64_t seed) {
+    const int down_max = (config->node_count - 1) / (config->policy == QUORUM_MAJORITY ? 2 : 1);
     int retried = 0, down = 0;
     rng_init(&chance, seed);
     prepare(*config, seed);
@@ -102,7 +102,7 @@ static void check_every_size(enum quorum_policy policy, bool per_message) {
     jitter_per_message = per_message;
     /* One of two nodes is no majority. */
     for (uint8_t nodes = policy == QUORUM_MAJORITY ? 3 : 2; nodes <= NODES_MAX; nodes++) {
-        const struct elect_config config = dashboard_config(nodes, policy);
+        const struct cluster_config config = dashboard_config(nodes, policy);
         int retried = 0;
         for (int seed = 1; seed <= runs; seed++)
             retried += count_retried_failovers(&config, (uint64_t)seed);

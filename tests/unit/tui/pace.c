@@ -7,7 +7,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/elect.h"
-#include "core/election/elect_config.h"
+#include "core/election/cluster_config.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"
 #include "core/election/timers.h"
@@ -41,7 +41,7 @@ static struct event_sink sink = { record };
 /* Starts a ring with the dashboard's timers. */
 static void start(uint8_t nodes, enum quorum_policy policy) {
     static const uint8_t order[NODES_MAX] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 };
-    struct elect_config config = { .policy = policy };
+    struct cluster_config config = { .policy = policy };
     struct timers expected = { .hop_us = (nodes <= 5 ? 40 : 20) * US_PER_MS,
                                .drift_ppm = DRIFT_PPM_DEFAULT };
     elect_set_ring(&config, order, nodes);
@@ -51,7 +51,7 @@ static void start(uint8_t nodes, enum quorum_policy policy) {
     sim_init(&sim, &config, 42);
     sim_start(&sim, &sink);
     state_init(&cluster_state,
-               &(struct trace_header){ .subject = &subject_builtin, .elect = config });
+               &(struct trace_header){ .subject = &subject_builtin, .cluster = config });
 }
 
 static void run_to(int64_t until_us) {
@@ -61,12 +61,12 @@ static void run_to(int64_t until_us) {
 
 static void submit(const char *text) {
     struct command command;
-    assert_true(command_parse(text, cluster_state.elect.nodes, &command));
+    assert_true(command_parse(text, cluster_state.cluster.node_count, &command));
     sim_command(&sim, &command, &sink);
 }
 
 static uint32_t slow(void) {
-    return (uint32_t)(cluster_state.elect.timers.hop_us * 1000 / PACE_HOP_US);
+    return (uint32_t)(cluster_state.cluster.timers.hop_us * 1000 / PACE_HOP_US);
 }
 
 static struct pace pace_at(int64_t now_us) {
@@ -77,7 +77,7 @@ static struct pace pace_at(int64_t now_us) {
 
 /* Returns true if a current candidate goes on to win this election, with no command in between. */
 static bool is_election(int at) {
-    for (uint8_t node = 0; node < cluster_state.elect.nodes; node++) {
+    for (uint8_t node = 0; node < cluster_state.cluster.node_count; node++) {
         const struct state_node *n = &cluster_state.node[node];
         if (n->role == ROLE_LEADER ||
             (n->role == ROLE_FOLLOWER && n->pre_vote_us == TIME_DISTANT_PAST))
@@ -137,8 +137,9 @@ static void check_pace(const char *commands, int64_t rest_us) {
         if (now_us >= rest_us && (pace.speed_permille < 1000 || pace.change_us < next_us))
             wrong = "slow at rest";
         if (wrong != NULL) {
-            fail_msg("%s: %d nodes, %s, at %s: %s", commands, cluster_state.elect.nodes,
-                     quorum_table[cluster_state.elect.policy].name, short_time(now_us).data, wrong);
+            fail_msg("%s: %d nodes, %s, at %s: %s", commands, cluster_state.cluster.node_count,
+                     quorum_table[cluster_state.cluster.policy].name, short_time(now_us).data,
+                     wrong);
         }
         campaigns = disturbed = false;
     }
@@ -147,7 +148,7 @@ static void check_pace(const char *commands, int64_t rest_us) {
 /* Submits each command once the ring has settled. */
 static void run_commands(uint8_t nodes, enum quorum_policy policy, const char *commands) {
     start(nodes, policy);
-    const int64_t settle_us = timers_partial_partition_recovery_us(&cluster_state.elect.timers);
+    const int64_t settle_us = timers_partial_partition_recovery_us(&cluster_state.cluster.timers);
     int64_t now_us = settle_us;
     for (const char *at = commands; *at != '\0'; at += strspn(at, ", "), now_us += settle_us) {
         run_to(now_us);
@@ -182,7 +183,7 @@ TEST(elections_are_also_slow_with_random_faults_in_the_middle) {
             const char y = (char)('A' + (x - 'A' + 1 + rng_below(&rng, nodes - 1u)) % nodes);
             const uint32_t word = rng_below(&rng, 8);
             run_to(now_us +=
-                   rng_below(&rng, (uint32_t)cluster_state.elect.timers.vote_timeout_us * 2));
+                   rng_below(&rng, (uint32_t)cluster_state.cluster.timers.vote_timeout_us * 2));
             if (word < 5)
                 submit(text_temp("%s %c", tokens[word], x));
             else if (word == 5)
@@ -190,7 +191,7 @@ TEST(elections_are_also_slow_with_random_faults_in_the_middle) {
             else
                 submit(text_temp("cut %c %s%c", x, word == 6 ? "" : "> ", y));
         }
-        now_us += 2 * timers_partial_partition_recovery_us(&cluster_state.elect.timers);
+        now_us += 2 * timers_partial_partition_recovery_us(&cluster_state.cluster.timers);
         run_to(now_us + 2 * US_PER_S);
         check_pace("random", now_us);
     }
@@ -227,7 +228,7 @@ TEST(votes_that_are_lost_are_not_waited_for) {
     SCRIPT(at, text_temp("%dms partition A B | C D E => slow, B is candidate", ms += 2 * 40));
     SCRIPT(at, text_temp("%dms => slow, B is candidate", ms += 40));
     SCRIPT(at, text_temp("%dms => fast, B is candidate",
-                         ms + (int)cluster_state.elect.timers.round_us / 1000));
+                         ms + (int)cluster_state.cluster.timers.round_us / 1000));
 }
 
 TEST(nodes_that_resume_late_start_an_election_immediately) {
@@ -253,7 +254,7 @@ TEST(programs_without_a_leader_are_watched_fairly_slowly_but_not_forever) {
     state_init(&cluster_state,
                &(struct trace_header){
                    .subject = &subject_program,
-                   .elect = { .nodes = 3, .policy = QUORUM_NONE, .timers.hop_us = 5000 } });
+                   .cluster = { .node_count = 3, .policy = QUORUM_NONE, .timers.hop_us = 5000 } });
     for (uint8_t node = 0; node < 3; node++)
         put_event(0, node, EVENT_START, ROLE_FOLLOWER);
     assert_int_equal(pace_at(0).speed_permille, 8 * slow());

@@ -89,9 +89,9 @@ static void record(const char *events) {
     playhead_close(&playhead);
     header = (struct trace_header){ .subject = &subject_builtin,
                                     .ring = { 0, 1, 2 },
-                                    .elect.policy = QUORUM_ACTIVE };
-    elect_set_ring(&header.elect, header.ring, 3);
-    header.elect.timers = timers_derive(3, QUORUM_ACTIVE, &expected);
+                                    .cluster.policy = QUORUM_ACTIVE };
+    elect_set_ring(&header.cluster, header.ring, 3);
+    header.cluster.timers = timers_derive(3, QUORUM_ACTIVE, &expected);
     assert_true(playhead_open(&playhead, &header, true));
     FOR_EACH (start, "0 A start", "0 B start", "0 C start")
         put_event(start);

@@ -453,7 +453,7 @@ static void assert_same(void) {
     const struct state *here = d.view->state, *there = second()->state;
     assert_int_equal(here->event_count, there->event_count);
     assert_int_equal(here->in_flight_count, there->in_flight_count);
-    for (uint8_t i = 0; i < here->elect.nodes; i++) {
+    for (uint8_t i = 0; i < here->cluster.node_count; i++) {
         const struct state_node *one = &here->node[i], *other = &there->node[i];
         assert_int_equal(state_status(here, i, d.now_us), state_status(there, i, d.now_us));
         assert_int_equal(one->term, other->term);

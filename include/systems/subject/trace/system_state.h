@@ -79,7 +79,7 @@ bool state_is_measured_by_work(const struct state *state);
 /* Returns the expected failover time, which is the time unit `P` of scenarios.  After startup, it
  * reflects the settings that the nodes reported. */
 static inline int64_t state_failover_us(const struct state *state) {
-    return state->elect.timers.vote_timeout_us;
+    return state->cluster.timers.vote_timeout_us;
 }
 
 /* Returns how long a failover or recovery may take: `wait-timeout` if set, otherwise 4 *
@@ -103,7 +103,7 @@ static inline struct node_set state_store_nodes(const struct state *state) {
 
 /* Returns the nodes outside the lock store.  For a service, these are its instances. */
 static inline struct node_set state_instances(const struct state *state) {
-    return set_minus(set_all(state->elect.nodes), state_store_nodes(state));
+    return set_minus(set_all(state->cluster.node_count), state_store_nodes(state));
 }
 
 /* Returns true if the run has a lock store, but the store has no running leader that accepts the

@@ -88,7 +88,7 @@ struct client_writes {
     /* Acknowledgement and request time of the last acknowledged write. */
     int64_t last_us, last_requested_us;
     int64_t batch_start_us;       /* first acknowledgement that the latest event reported */
-    int64_t streak_start_us;      /* first acknowledgement since the last gap */
+    int64_t acked_since_us;       /* first acknowledgement since the last gap */
     int64_t exited_us;            /* time of the client's last exit, or 0 */
     struct write_metrics evicted; /* this client's part of writes.evicted */
 };

@@ -98,7 +98,7 @@ void ineffective_faults_handle_event(struct ineffective_faults *self, const stru
         on_disk(self, event);
     else if (event->kind == EVENT_COMMAND &&
              system_command_kind(&event->command) == SYSTEM_COMMAND_BLOCK)
-        begin_fault(self, event, RESOURCE_PORT, set_all(before->elect.nodes));
+        begin_fault(self, event, RESOURCE_PORT, set_all(before->cluster.node_count));
     else if (event->kind == EVENT_COMMAND)
         on_links(self, &before->cuts, event);
 }

@@ -48,7 +48,7 @@ void job_checker_check_deadlines(struct monitor *monitor, int64_t now_us) {
     }
 
     *reported = jobs.failure_count > *reported ? jobs.failure_count : *reported;
-    (void)violations_is_overdue(&monitor->found, jobs_next_change_us(&jobs));
+    (void)violations_check_deadline(&monitor->found, jobs_next_change_us(&jobs));
 }
 
 void job_checker_check_skipped(struct monitor *monitor, const struct event *event,

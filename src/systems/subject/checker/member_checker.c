@@ -25,13 +25,13 @@ static bool is_link_good(const struct state *state, uint8_t from, uint8_t to) {
     enum { HARMLESS_DELAY_DIVISOR = 20 };
     return state_link_is_reliable(state, from, to) &&
            state->delay_us[from][to] <=
-               state->elect.timers.vote_timeout_us / HARMLESS_DELAY_DIVISOR &&
+               state->cluster.timers.vote_timeout_us / HARMLESS_DELAY_DIVISOR &&
            !packet_rules_exist_between(&system_state(state)->packet_rules, from, to);
 }
 
 static struct node_set connected_to(const struct state *state, uint8_t node,
                                     struct node_set among) {
-    for (uint8_t peer = 0; peer < state->elect.nodes; peer++) {
+    for (uint8_t peer = 0; peer < state->cluster.node_count; peer++) {
         if (peer != node && !(is_link_good(state, node, peer) && is_link_good(state, peer, node)))
             among = set_without(among, peer);
     }
@@ -51,7 +51,7 @@ static struct node_set leader_partition(const struct monitor *monitor, int64_t n
     if (state_leaders_conflict(state, leaders))
         return SET_EMPTY;
 
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const struct node_set side = connected_to(state, node, intact);
         if (set_has(set_intersect(leaders, intact), node) && state_is_majority(state, side))
             return side;
@@ -67,7 +67,7 @@ static struct node_set members_to_check(const struct monitor *monitor, struct no
     const struct member_check *self = &system_monitor(monitor)->members;
     const struct state *state = &monitor->state;
     struct node_set found = set_intersect(side, self->nodes);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const bool is_retired =
             set_has(self->retired, node) && recovery_unready_reason(state, node, now_us) != NULL;
         if (is_retired || !set_equal(connected_to(state, node, side), side))
@@ -82,7 +82,7 @@ static struct node_set members_to_check(const struct monitor *monitor, struct no
 static void on_action(struct member_check *self, const struct state *state,
                       const struct command *command) {
     self->retired = set_union(self->retired, command->target);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const bool is_in_service = recovery_unready_reason(state, node, state->now_us) == NULL &&
                                    !text_equal(state->node[node].role_name, "spare");
         if (set_has(command->nodes, node))
@@ -143,7 +143,7 @@ void member_checker_handle_event(struct monitor *monitor, const struct event *ev
 
 static void describe_unhealthy(const struct monitor *monitor, struct text *out) {
     const struct node_set unhealthy = system_monitor(monitor)->members.unhealthy;
-    for (uint8_t node = 0; node < monitor->state.elect.nodes; node++) {
+    for (uint8_t node = 0; node < monitor->state.cluster.node_count; node++) {
         if (!set_has(unhealthy, node))
             continue;
 
@@ -162,9 +162,9 @@ void member_checker_check_deadlines(struct monitor *monitor, int64_t now_us) {
     const bool has_leader = update_unhealthy(monitor, time_min(now_us, self->deadline_us));
     int64_t next_check_us = TIME_NEVER;
     (void)recovery_is_ready(&monitor->state, self->unhealthy, now_us, &next_check_us);
-    (void)violations_is_overdue(&monitor->found, next_check_us);
+    (void)violations_check_deadline(&monitor->found, next_check_us);
     if (self->stage != MEMBER_CHECK_WAITING ||
-        !violations_is_overdue(&monitor->found, self->deadline_us))
+        !violations_check_deadline(&monitor->found, self->deadline_us))
         return;
 
     if (!has_leader || (setup->is_failover_assumed && setup->configured_wait_timeout_us == 0)) {

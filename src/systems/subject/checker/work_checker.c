@@ -65,7 +65,7 @@ static void check_lock_overlaps(struct monitor *monitor, uint8_t lock, int64_t k
     if (is_reported(monitor, lock, &sum))
         return;
     if (!any_fails && overlap_sum_us(&sum) <= limit_us(monitor)) {
-        (void)violations_is_overdue(&monitor->found, deadline_us + WORK_LAG_US);
+        (void)violations_check_deadline(&monitor->found, deadline_us + WORK_LAG_US);
         return;
     }
 
@@ -141,7 +141,8 @@ void work_checker_check_deadlines(struct monitor *monitor, int64_t now_us) {
     /* An outage is detected late, so the downtime limit may already be exceeded by then. */
     if (monitor->header.max_downtime_us != 0 && state_is_measured_by_work(state) &&
         state_is_ready(state))
-        (void)violations_is_overdue(&monitor->found, state_availability(state, now_us).until_us);
+        (void)violations_check_deadline(&monitor->found,
+                                        state_availability(state, now_us).until_us);
 }
 
 struct timed_failure work_checker_timed_failure(const struct monitor *monitor,

@@ -58,7 +58,7 @@ static struct write_metrics metrics_so_far(const struct monitor *monitor) {
 
 /* Updates the sum that is compared with --overlap, and returns it.  total_us is the run's total
  * time in which two leaders acknowledged writes. */
-static int64_t sum_writers_us(struct monitor *monitor, int64_t total_us) {
+static int64_t update_writers_sum_us(struct monitor *monitor, int64_t total_us) {
     struct system_monitor *checker = system_monitor(monitor);
     if (total_us != checker->summed_us)
         overlap_sum_extend(&checker->two_writers,
@@ -75,7 +75,7 @@ static int64_t sum_writers_us(struct monitor *monitor, int64_t total_us) {
 static void check_writers(struct monitor *monitor) {
     const struct write_metrics metrics = metrics_so_far(monitor);
     const int64_t limit_us = split_limit_us(monitor);
-    if (sum_writers_us(monitor, metrics.split_brain_us) <= limit_us ||
+    if (update_writers_sum_us(monitor, metrics.split_brain_us) <= limit_us ||
         system_monitor(monitor)->has_reported_split)
         return;
 
@@ -242,7 +242,7 @@ int64_t write_checker_read_back_deadline_us(const struct monitor *monitor) {
                             !set_is_empty(state_stuck_disks(state));
     int64_t wait_us = state->wait_timeout_us;
     if (has_faults && monitor->header.programs.wait_timeout_us == 0)
-        wait_us = time_min(wait_us, FAILOVERS_WITH_FAULTS * state->elect.timers.vote_timeout_us);
+        wait_us = time_min(wait_us, FAILOVERS_WITH_FAULTS * state->cluster.timers.vote_timeout_us);
 
     return writes->read_requested_us + wait_us + READ_BACK_S * US_PER_S;
 }

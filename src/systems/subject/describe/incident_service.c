@@ -224,7 +224,7 @@ bool service_incident_handle_event(struct incident *self, const struct state *be
     else
         (void)system_incident_handle_event(self, before, event);
 
-    if (event->node >= before->elect.nodes)
+    if (event->node >= before->cluster.node_count)
         return true;
 
     if (system_event_kind(event) == SYSTEM_EVENT_WORK)
@@ -306,7 +306,7 @@ static bool is_steady(const struct incident *self, const struct state *state, in
         !set_is_empty(work_split_brain_nodes(work, now_us)))
         return false;
 
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (self->node[i].is_returning || work->instance[i].store_wait_since_us != TIME_NEVER)
             return false;
     }
@@ -315,7 +315,7 @@ static bool is_steady(const struct incident *self, const struct state *state, in
     for (int i = 0; i < self->count; i++)
         changed_us = time_max(changed_us, self->steps[i].last_us);
     return changed_us < work->ready_us ||
-           now_us >= time_plus(changed_us, state->elect.timers.vote_timeout_us);
+           now_us >= time_plus(changed_us, state->cluster.timers.vote_timeout_us);
 }
 
 static void update_progress(struct incident *self, const struct state *state, int64_t now_us) {

@@ -73,7 +73,7 @@ static void add_fence(struct incident *self, const struct state *before,
     struct text text = text_local(EVENT_TEXT_BYTES);
 
     step->other = system_event(event)->fenced_by;
-    event_describe(event, &before->elect, &text);
+    event_describe(event, &before->cluster, &text);
     incident_step_set_text(step, text.data);
 }
 
@@ -117,7 +117,7 @@ void system_incident_add_cause(struct incident *self, const struct state *before
             add_rule(self, before, event);
     }
 
-    if (event->node >= before->elect.nodes)
+    if (event->node >= before->cluster.node_count)
         return;
 
     const enum system_event_kind kind = system_event_kind(event);
@@ -202,7 +202,7 @@ static void add_missing_writes(struct incident *self, const struct state *before
 bool system_incident_handle_event(struct incident *self, const struct state *before,
                                   const struct event *event) {
     const enum system_event_kind kind = system_event_kind(event);
-    const bool has_node = event->node < before->elect.nodes;
+    const bool has_node = event->node < before->cluster.node_count;
     system_incident_add_cause(self, before, event);
 
     if (kind == SYSTEM_EVENT_LOST)

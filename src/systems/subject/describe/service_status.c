@@ -41,7 +41,7 @@ struct node_set service_workers_of_lock(const struct state *state, uint8_t lock,
 
     const struct work_interval *interval = work->lock[lock].interval;
     uint8_t latest = set_first(workers);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (set_has(workers, node) && interval[node].last_us > interval[latest].last_us)
             latest = node;
     }
@@ -117,7 +117,7 @@ bool service_is_partitioned_from_store(const struct state *state, uint8_t node) 
 
 static struct node_set with_role(const struct state *state, struct node_set among,
                                  const char *role) {
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (!has_role(state, node, role))
             among = set_without(among, node);
     }
@@ -179,7 +179,7 @@ static struct phrase obstacle_of(const struct state *state, uint8_t node, int64_
 /* Returns the first obstacle among `instances`, or an empty phrase. */
 static struct phrase first_obstacle(const struct state *state, struct node_set instances,
                                     int64_t now_us) {
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const struct phrase obstacle =
             set_has(instances, node) ? obstacle_of(state, node, now_us) : NO_PHRASE;
         if (!phrase_is_empty(&obstacle))

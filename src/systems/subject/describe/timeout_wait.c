@@ -21,13 +21,13 @@ static bool is_waiting(const struct state *state, int64_t now_us) {
         set_has(survivors, failovers->leader) || !state_is_majority(state, survivors))
         return false;
 
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (set_has(survivors, node) && state->node[node].role != ROLE_FOLLOWER)
             return false;
     }
 
     /* Once the expected failover time has passed, a timeout no longer explains the wait. */
-    return now_us < time_plus(failovers->fault_start_us, state->elect.timers.vote_timeout_us);
+    return now_us < time_plus(failovers->fault_start_us, state->cluster.timers.vote_timeout_us);
 }
 
 /* Returns the failure detector's timeout as all running servers reported it, or 0. */

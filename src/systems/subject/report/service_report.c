@@ -217,7 +217,7 @@ static int64_t worked_until_us(const struct work *work, uint8_t node) {
 static void update_lanes(struct run_record *record, int64_t now_us) {
     const struct work *work = &system_state(&record->state)->work;
     const struct node_set working = work_all_workers(work, now_us - WORK_LAG_US);
-    for (uint8_t node = 0; node < record->header.elect.nodes; node++) {
+    for (uint8_t node = 0; node < record->header.cluster.node_count; node++) {
         const bool has_worked = shows_work(&record->timeline, node);
         if (set_has(working, node) && !has_worked)
             set_lane(record, node, work_interval_start_us(work, node, now_us), LANE_WORKS);

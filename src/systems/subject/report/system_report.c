@@ -68,7 +68,7 @@ static void append_system_name(const struct trace_header *header, struct text *o
 }
 
 static void describe_load(const struct trace_header *header, struct text *out) {
-    const uint8_t nodes = header->elect.nodes;
+    const uint8_t nodes = header->cluster.node_count;
     const struct node_set with_client = header_client_nodes(header);
     if (system_setup(header)->has_clients)
         text_appendf(out, " A client on %s%s wrote up to ten times a second.",

@@ -30,7 +30,7 @@
 /* Discards earlier fencings of `nodes`, so that only later ones count. */
 static void reset_fence_counts(struct system_watch *data, const struct state *state,
                                struct node_set nodes) {
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (set_has(nodes, node))
             data->fence_count[node] = system_state(state)->node[node].fence_count;
     }
@@ -38,7 +38,7 @@ static void reset_fence_counts(struct system_watch *data, const struct state *st
 
 static struct node_set fenced_targets(const struct system_watch *data, const struct state *state) {
     struct node_set fenced = SET_EMPTY;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (system_state(state)->node[node].fence_count > data->fence_count[node])
             fenced = set_with(fenced, node);
     }
@@ -245,19 +245,21 @@ static bool awaits_app(const struct condition_query *query) {
            app->condition != APP_RECOVERED;
 }
 
-static int64_t poll_streak(const struct condition_query *query, struct condition_watch *watch) {
-    struct streak *streak = &system_watch(watch)->streak;
+static int64_t poll_served_interval(const struct condition_query *query,
+                                    struct condition_watch *watch) {
+    struct served_interval *interval = &system_watch(watch)->served;
     const int64_t now_us = query->now_us;
     if (watch->started_us == TIME_NEVER || !set_is_empty(unhealthy_nodes(query, watch)))
-        *streak = streak_begin(now_us);
+        *interval = served_interval_begin(now_us);
 
     watch->started_us = time_min(watch->started_us, now_us);
     watch->recheck_us = now_us + STEADY_POLL_US;
-    streak_update(streak, query->state, now_us);
+    served_interval_update(interval, query->state, now_us);
 
     const int64_t until_us =
-        time_plus(streak->first_us, steady_window_us(query->state, WORK_DEFAULT_OVERLAP_US));
-    return streak_has_lasted_until(streak, query->state, until_us, now_us) && !awaits_app(query)
+        time_plus(interval->first_us, steady_window_us(query->state, WORK_DEFAULT_OVERLAP_US));
+    return served_interval_has_lasted_until(interval, query->state, until_us, now_us) &&
+                   !awaits_app(query)
                ? now_us
                : TIME_NEVER;
 }
@@ -268,7 +270,7 @@ static void explain_streak(const struct condition_query *query, const struct con
     text_append(out, "; ");
     if (!set_is_empty(unhealthy))
         steady_describe_unhealthy(query->state, unhealthy, query->now_us, out);
-    else if (system_watch(watch)->streak.first_us == TIME_NEVER)
+    else if (system_watch(watch)->served.first_us == TIME_NEVER)
         text_append(out, steady_unserved_text(query->state));
     else if (awaits_app(query))
         text_append(out, "your application did not recover");
@@ -276,8 +278,8 @@ static void explain_streak(const struct condition_query *query, const struct con
         text_append(out, "it did not hold long enough");
 }
 
-static const struct condition_evaluator streak_evaluator = { .poll = poll_streak,
-                                                             .explain = explain_streak };
+static const struct condition_evaluator served_interval_evaluator = { .poll = poll_served_interval,
+                                                                      .explain = explain_streak };
 
 /* ---- the table ---- */
 
@@ -416,7 +418,7 @@ const struct condition_info system_conditions[] = {
         .help = "for a few seconds, clients are served, or a reachable node works or leads",
         .arguments = ARGUMENTS_NOTHING,
         .flags = NEEDS_LEADER,
-        .evaluator = &streak_evaluator,
+        .evaluator = &served_interval_evaluator,
         .for_error = STREAKS_HAVE_NO_FOR,
     },
     [SYSTEM_CONDITION_STEADY] = {
@@ -426,7 +428,7 @@ const struct condition_info system_conditions[] = {
                 "recovered; `ready` compares their data",
         .arguments = ARGUMENTS_NOTHING,
         .flags = NEEDS_LEADER,
-        .evaluator = &streak_evaluator,
+        .evaluator = &served_interval_evaluator,
         .for_error = STREAKS_HAVE_NO_FOR,
     },
 };
@@ -472,7 +474,7 @@ const char *system_condition_unsupported_reason(const struct condition *conditio
     }
 
     if (condition_property(condition) != PROPERTY_COUNT &&
-        !property_applies(condition->property, run->subject, run->elect.policy))
+        !property_applies(condition->property, run->subject, run->cluster.policy))
         return "this property is not checked in real systems";
     return NULL;
 }

@@ -251,7 +251,7 @@ static bool has_equal_voters(const struct trace_header *run) {
     const struct node_set voters = run->programs.voters;
     return system_setup(run)->quorum != SYSTEM_QUORUM_STORE &&
            set_is_empty(kinds_non_members(&run->programs.kinds)) &&
-           (set_is_empty(voters) || set_count(voters) == run->elect.nodes);
+           (set_is_empty(voters) || set_count(voters) == run->cluster.node_count);
 }
 
 static const char *unmet_reason(enum requirement requirement, const struct trace_header *run) {
@@ -299,7 +299,7 @@ static struct node_set responding_nodes(const struct command *command, const str
 
     /* On a running node, `revive` starts the manager, or a server that no manager would start. */
     struct node_set found = SET_EMPTY;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const enum component awaited =
             system_state(state)->has_manager ? COMPONENT_MANAGER : COMPONENT_SERVER;
         if (system_state(state)->node[node].component[awaited] == COMPONENT_IS_DOWN &&

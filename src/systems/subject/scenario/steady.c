@@ -26,7 +26,7 @@ struct node_set steady_reachable_nodes(const struct state *state) {
     struct node_set found = SET_EMPTY;
     int max_votes = 0;
 
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const int votes = set_count(set_intersect(state_component(state, node), voters));
         if (!set_has(running, node) || votes < max_votes)
             continue;
@@ -44,7 +44,7 @@ static struct client_writes latest_internal_client(const struct state *state) {
     const struct node_set reachable = steady_reachable_nodes(state);
     struct client_writes latest = {};
 
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (set_has(reachable, node) && client[node].last_us > latest.last_us)
             latest = client[node];
     }
@@ -78,11 +78,12 @@ static int64_t last_work_us(const struct work *work, struct node_set nodes, int6
     return all_us;
 }
 
-struct streak streak_begin(int64_t from_us) {
-    return (struct streak){ .from_us = from_us, .first_us = TIME_NEVER, .last_us = from_us };
+struct served_interval served_interval_begin(int64_t from_us) {
+    return (
+        struct served_interval){ .from_us = from_us, .first_us = TIME_NEVER, .last_us = from_us };
 }
 
-static void extend_streak(struct streak *self, int64_t success_us, int64_t max_gap_us) {
+static void extend_interval(struct served_interval *self, int64_t success_us, int64_t max_gap_us) {
     if (success_us <= self->last_us)
         return;
 
@@ -92,37 +93,38 @@ static void extend_streak(struct streak *self, int64_t success_us, int64_t max_g
     self->max_gap_us = max_gap_us;
 }
 
-void streak_update(struct streak *self, const struct state *state, int64_t now_us) {
+void served_interval_update(struct served_interval *self, const struct state *state,
+                            int64_t now_us) {
     const struct system_state *system = system_state(state);
 
     if (state_store_is_unavailable(state)) {
-        *self = streak_begin(now_us); /* work without a store is not protected by a lock */
+        *self = served_interval_begin(now_us); /* work without a store is not protected by a lock */
     } else if (state_is_measured_by_work(state)) {
-        extend_streak(self, last_work_us(&system->work, steady_reachable_nodes(state), now_us),
-                      time_max(longest_idle_timeout_us(&system->work), MAX_GAP_US));
+        extend_interval(self, last_work_us(&system->work, steady_reachable_nodes(state), now_us),
+                        time_max(longest_idle_timeout_us(&system->work), MAX_GAP_US));
     } else if (system->has_clients) {
         /* A slow client may take as long for its next write as for the last. */
         const struct client_writes client = system->writes.has_external_client
                                                 ? system->writes.client[CLIENT_EXTERNAL]
                                                 : latest_internal_client(state);
         if (client.last_requested_us >= self->from_us)
-            extend_streak(self, client.last_us,
-                          MAX_GAP_US + client.last_us - client.last_requested_us);
+            extend_interval(self, client.last_us,
+                            MAX_GAP_US + client.last_us - client.last_requested_us);
 
         /* The earlier writes of a batch count, too. */
         if (self->first_us == client.last_us)
-            self->first_us = time_max(client.streak_start_us, self->from_us);
+            self->first_us = time_max(client.acked_since_us, self->from_us);
     } else if (!set_is_empty(
                    set_intersect(state_leaders(state, now_us), steady_reachable_nodes(state)))) {
-        extend_streak(self, now_us, WRITES_GAP_US);
+        extend_interval(self, now_us, WRITES_GAP_US);
     }
 
     if (now_us > self->last_us + self->max_gap_us + WORK_LAG_US)
         self->first_us = TIME_NEVER;
 }
 
-bool streak_has_lasted_until(const struct streak *self, const struct state *state, int64_t until_us,
-                             int64_t now_us) {
+bool served_interval_has_lasted_until(const struct served_interval *self, const struct state *state,
+                                      int64_t until_us, int64_t now_us) {
     /* A job covers its whole period, even if it begins a little early. */
     const int64_t slack_us = system_state(state)->work.every_us / 2;
     return self->first_us != TIME_NEVER && now_us >= until_us &&
@@ -187,7 +189,7 @@ static struct node_set crashing_instances(const struct state *state, int64_t fro
     struct node_set restarting = SET_EMPTY;
     bool has_stable_standby = false;
 
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (text_equal(state->node[node].role_name, ROLE_NAME_RESTARTING))
             restarting = set_with(restarting, node);
         else if (set_has(standbys, node) && node != work_last_worker(work))
@@ -199,10 +201,10 @@ static struct node_set crashing_instances(const struct state *state, int64_t fro
 
 struct node_set steady_unhealthy_nodes(const struct state *state, int64_t from_us, int64_t now_us) {
     if (!system_state(state)->has_roles_by_work)
-        return health_unready_nodes(state, set_all(state->elect.nodes), now_us);
+        return health_unready_nodes(state, set_all(state->cluster.node_count), now_us);
 
     struct node_set found = crashing_instances(state, from_us, now_us);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (worker_problem(state, node, now_us) != NULL)
             found = set_with(found, node);
     }
@@ -212,7 +214,7 @@ struct node_set steady_unhealthy_nodes(const struct state *state, int64_t from_u
 
 void steady_describe_unhealthy(const struct state *state, struct node_set nodes, int64_t now_us,
                                struct text *out) {
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (!set_has(nodes, node))
             continue;
 

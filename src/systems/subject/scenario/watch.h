@@ -29,7 +29,7 @@ struct system_watch {
     uint32_t fence_count[NODES_MAX];      /* earlier fencings of each node, which do not count */
     /* The nodes that a fencing condition selects, once it matches any. */
     struct node_set fence_targets;
-    struct streak streak; /* of `served` and `steady` */
+    struct served_interval served; /* of `served` and `steady` */
 };
 PRIVATE_DATA_FITS(struct system_watch, struct condition_watch);
 #define system_watch(watch) PRIVATE_DATA(struct system_watch, watch)

@@ -35,18 +35,17 @@ static bool applies_to_client(const struct state *state,
 
 /* Returns the start of the client's latest gapless series of writes, but no earlier than
  * requirement->from_us.  A first write within WRITES_GAP_US leaves no gap. */
-static int64_t streak_start_us(const struct client_writes *client,
-                               const struct write_requirement *requirement) {
-    return client->streak_start_us <= requirement->from_us + WRITES_GAP_US
-               ? requirement->from_us
-               : client->streak_start_us;
+static int64_t acked_since_us(const struct client_writes *client,
+                              const struct write_requirement *requirement) {
+    return client->acked_since_us <= requirement->from_us + WRITES_GAP_US ? requirement->from_us
+                                                                          : client->acked_since_us;
 }
 
 static bool meets_requirement(const struct client_writes *client,
                               const struct write_requirement *requirement) {
     return client->last_requested_us >= requirement->from_us &&
            client->batch_start_us <= requirement->deadline_us &&
-           client->last_us >= streak_start_us(client, requirement) + requirement->duration_us;
+           client->last_us >= acked_since_us(client, requirement) + requirement->duration_us;
 }
 
 /* Records which clients meet the requirement.  Call after each event. */
@@ -104,7 +103,7 @@ static bool writes_have_paused(const struct state *state,
             now_us > time_max(writes->last_us, requirement->from_us) + WRITES_LAG_US;
         const bool has_paused =
             !requirement->is_met[client] &&
-            (is_silent || streak_start_us(writes, requirement) != requirement->from_us);
+            (is_silent || acked_since_us(writes, requirement) != requirement->from_us);
         any |= has_paused;
         all &= has_paused;
     }
@@ -134,8 +133,8 @@ static void append_unserved(const struct state *state, const struct write_requir
         text_appendf(out, "; %s ", client_name(client).data);
         if (writes->last_us == 0)
             text_append(out, "was never served");
-        else if (streak_start_us(writes, requirement) != requirement->from_us)
-            text_appendf(out, "had to wait until %s", short_seconds(writes->streak_start_us).data);
+        else if (acked_since_us(writes, requirement) != requirement->from_us)
+            text_appendf(out, "had to wait until %s", short_seconds(writes->acked_since_us).data);
         else
             text_appendf(out, "was last served at %s", short_seconds(writes->last_us).data);
     }
@@ -191,7 +190,7 @@ static enum condition_forecast writes_forecast(const struct condition_query *que
                                                const struct condition_watch *watch) {
     const struct write_requirement *requirement = &system_watch(watch)->requirement;
     const struct state *state = query->state;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (set_has(requirement->nodes, node) && !requirement->is_met[node] &&
             (health_client_is_starved(state, node) || set_has(health_exited_nodes(state), node)))
             return FORECAST_FAILING;

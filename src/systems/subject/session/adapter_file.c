@@ -145,7 +145,7 @@ static int read_source(const char *path, char out[SOURCE_BYTES_MAX + 3]) {
 }
 
 /* Returns true if file->path is an adapter.  Sets file->is_class. */
-static bool is_adapter(struct adapter_file *file) {
+static bool detect_adapter(struct adapter_file *file) {
     char text[SOURCE_BYTES_MAX + 3];
     (void)read_source(file->path, text);
     if (strstr(text, "\n# system: ") != NULL)
@@ -177,7 +177,7 @@ bool adapter_file_find(const char *command, struct adapter_file *out) {
                 text_append_char(&path, *out->options);
         }
 
-        if (is_adapter(out))
+        if (detect_adapter(out))
             return true;
     }
 

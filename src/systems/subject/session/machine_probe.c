@@ -80,9 +80,11 @@ static enum err run_probe(enum probe probe, struct err_info *info) {
     if (err != ERR_NONE)
         return err;
 
-    const struct trace_header header = { .subject = &subject_system, .elect.nodes = NODES_MIN };
+    const struct trace_header header = { .subject = &subject_system,
+                                         .cluster.node_count = NODES_MIN };
     struct system_config config = { .ports = "" };
-    ENSURE(text_copy_exact(config.command[JOB_START], PROGRAM_COMMAND_BYTES, probes[probe].script));
+    ENSURE(text_copy_exact(config.command[MEMBER_VERB_START], PROGRAM_COMMAND_BYTES,
+                           probes[probe].script));
     const struct probe_options options = { .disk_delay_us = probes[probe].disk_us,
                                            .timeout_ns = PROBE_NS };
     has_passed[probe] =

@@ -271,7 +271,7 @@ static const struct setting_info rows[] = {
 
 static void append_wait_timeout_default(struct text *out) {
     const struct trace_header typical = { .subject = &subject_system,
-                                          .elect.timers.vote_timeout_us = SYSTEM_FAILOVER_US };
+                                          .cluster.timers.vote_timeout_us = SYSTEM_FAILOVER_US };
     text_appendf(out, ": %s if `failover` is %s, and longer if that is longer",
                  short_duration(header_wait_timeout_us(&typical)).data,
                  short_duration(SYSTEM_FAILOVER_US).data);

@@ -72,7 +72,7 @@ enum err systems_generate_subclass(const struct builtin *system, const char **ou
 static struct trace_header header_of(const struct settings *settings) {
     const bool is_service = programs_are_service(&settings->programs);
     return (struct trace_header){ .subject = is_service ? &subject_service : &subject_system,
-                                  .elect.nodes = settings->nodes,
+                                  .cluster.node_count = settings->nodes,
                                   .programs = settings->programs };
 }
 
@@ -128,8 +128,8 @@ static bool ignores_client_verbs(const struct adapter_file *file, const struct s
         return false;
 
     /* An error message may include the verb, so strip the verbs before comparing. */
-    struct text script =
-        text_init_exact(config.command[JOB_START], sizeof config.command[JOB_START]);
+    struct text script = text_init_exact(config.command[MEMBER_VERB_START],
+                                         sizeof config.command[MEMBER_VERB_START]);
     text_append(&script, "answer() { { (");
     text_append(&script, call);
     text_append(&script,
@@ -581,9 +581,9 @@ enum err systems_check_options(const struct trace_header *header, bool *are_chec
 
     err = adapter_file_format_path(&file, config.path, info);
     if (err == ERR_NONE)
-        err =
-            adapter_file_format_command(&file, VERB_CHECK_OPTIONS, config.command[JOB_START], info);
-    for (uint8_t node = 0; err == ERR_NONE && node < header->elect.nodes; node++) {
+        err = adapter_file_format_command(&file, VERB_CHECK_OPTIONS,
+                                          config.command[MEMBER_VERB_START], info);
+    for (uint8_t node = 0; err == ERR_NONE && node < header->cluster.node_count; node++) {
         if (set_has(header_system_nodes(header), node))
             err = check_on_node(header, &config, node, info);
     }
@@ -633,18 +633,18 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     if (err != ERR_NONE)
         return err;
 
-    /* The user's command for each job; "" leaves the job to the adapter.  Without an adapter, the
+    /* The user's command for each verb; "" leaves the verb to the adapter.  Without an adapter, the
      * node command itself starts a member. */
-    const char *user_command[JOB_COUNT] = {
-        [JOB_START] = file.metadata[0] != '\0' ? "" : programs->command,
-        [JOB_AGENT] = "",
-        [JOB_STATE] = setup->state_command,
-        [JOB_SETTINGS] = "",
-        [JOB_WRITE] = setup->client_command,
-        [JOB_READ] = setup->client_command,
-        [JOB_LOOKUP] = setup->client_command,
-        [JOB_REPLICA] = "",
-        [JOB_FRESH_CLIENT] = setup->client_command,
+    const char *user_command[MEMBER_VERB_COUNT] = {
+        [MEMBER_VERB_START] = file.metadata[0] != '\0' ? "" : programs->command,
+        [MEMBER_VERB_AGENT] = "",
+        [MEMBER_VERB_STATE] = setup->state_command,
+        [MEMBER_VERB_SETTINGS] = "",
+        [MEMBER_VERB_WRITE] = setup->client_command,
+        [MEMBER_VERB_READ] = setup->client_command,
+        [MEMBER_VERB_LOOKUP] = setup->client_command,
+        [MEMBER_VERB_REPLICA] = "",
+        [MEMBER_VERB_FRESH_CLIENT] = setup->client_command,
     };
 
     err = adapter_file_format_path(&file, config.path, info);
@@ -656,21 +656,24 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     if (err == ERR_NONE)
         err = adapter_file_copy_value(&file, "ports", config.ports, sizeof config.ports, info);
 
-    /* The user's client handles several jobs, and gets the verb as an argument. */
-    for (int i = 0; err == ERR_NONE && i < JOB_COUNT; i++) {
-        if (((i == JOB_WRITE || i == JOB_READ || i == JOB_FRESH_CLIENT) && !setup->has_clients) ||
-            (i == JOB_AGENT && !file.is_class) || (i == JOB_STATE && setup->has_roles_by_work) ||
-            (i == JOB_SETTINGS && !setup->reports_settings) ||
-            (i == JOB_LOOKUP && !setup->has_lookups) ||
-            (i == JOB_REPLICA && !setup->compares_members))
+    /* The user's client handles several verbs, and gets each as an argument. */
+    for (int i = 0; err == ERR_NONE && i < MEMBER_VERB_COUNT; i++) {
+        if (((i == MEMBER_VERB_WRITE || i == MEMBER_VERB_READ || i == MEMBER_VERB_FRESH_CLIENT) &&
+             !setup->has_clients) ||
+            (i == MEMBER_VERB_AGENT && !file.is_class) ||
+            (i == MEMBER_VERB_STATE && setup->has_roles_by_work) ||
+            (i == MEMBER_VERB_SETTINGS && !setup->reports_settings) ||
+            (i == MEMBER_VERB_LOOKUP && !setup->has_lookups) ||
+            (i == MEMBER_VERB_REPLICA && !setup->compares_members))
             continue;
 
         config.is_user_command[i] = user_command[i][0] != '\0';
         if (!config.is_user_command[i])
-            err = adapter_file_format_command(&file, member_job_verbs[i], config.command[i], info);
+            err = adapter_file_format_command(&file, member_verb_names[i], config.command[i], info);
         else
             ENSURE(text_format_exact(config.command[i], PROGRAM_COMMAND_BYTES, "%s %s",
-                                     user_command[i], i >= JOB_WRITE ? member_job_verbs[i] : ""));
+                                     user_command[i],
+                                     i >= MEMBER_VERB_WRITE ? member_verb_names[i] : ""));
     }
 
     return err == ERR_NONE ? system_open(header, &config, &programs_launcher, out, info) : err;

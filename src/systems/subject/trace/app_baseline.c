@@ -180,7 +180,7 @@ static int64_t mean_gap_us(const struct app_samples *self) {
 
 /* Returns the squared coefficient of variation of the gaps: 0 for regular and 1 for random
  * arrivals.  Capped at 1, because the window length already allows for bursts. */
-static double randomness(const struct app_samples *self) {
+static double gap_variability(const struct app_samples *self) {
     const double mean_us = (double)mean_gap_us(self);
     if (mean_us == 0)
         return 0;
@@ -202,7 +202,7 @@ bool app_baseline_is_complete(const struct app_baseline *self) {
     const struct app_window total = app_baseline_total(self);
     return self->window_count >= APP_WINDOWS && !is_warming_up(self) &&
            total.until_us - total.from_us >= (APP_WINDOWS - 1) * app_baseline_window_us(self) &&
-           (double)total.successes >= RANDOM_SAMPLES * randomness(&self->all) &&
+           (double)total.successes >= RANDOM_SAMPLES * gap_variability(&self->all) &&
            app_baseline_find_sparse_signal(self) == APP_SIGNALS;
 }
 
@@ -212,9 +212,9 @@ int64_t app_baseline_mean_gap_us(const struct app_baseline *self) {
     return mean_gap_us(&self->all);
 }
 
-/* Returns `gaps` mean gaps, scaled by randomness(). */
+/* Returns `gaps` mean gaps, scaled by gap_variability(). */
 static int64_t random_gaps_us(const struct app_samples *self, int gaps) {
-    return (int64_t)(gaps * randomness(self) * (double)mean_gap_us(self));
+    return (int64_t)(gaps * gap_variability(self) * (double)mean_gap_us(self));
 }
 
 int64_t app_baseline_max_gap_us(const struct app_baseline *self) {
@@ -256,7 +256,7 @@ enum app_comparison app_baseline_compare(const struct app_baseline *self,
     const struct app_window total = app_baseline_total(self);
     const double deficit = 1 - throughput / (app_window_throughput(&total) * MIN_SHARE);
     is_slower &= deficit * deficit * (double)total.successes >=
-                 STANDARD_ERRORS * STANDARD_ERRORS * randomness(&self->all);
+                 STANDARD_ERRORS * STANDARD_ERRORS * gap_variability(&self->all);
 
     if (fails_more)
         return APP_TOO_MANY_ERRORS;

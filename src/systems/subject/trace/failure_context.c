@@ -10,12 +10,12 @@
 #include "systems/subject/trace/system_state.h"
 
 static void track_faults(struct failure_context *self, const struct state *state) {
-    struct node_set faulty = set_minus(set_all(state->elect.nodes), state_running(state));
+    struct node_set faulty = set_minus(set_all(state->cluster.node_count), state_running(state));
     faulty = set_union(faulty, set_union(state->partly_down, state->partly_paused));
     faulty = set_union(faulty, set_union(state->obstructed, state->faulty_disks));
     faulty = set_union(faulty, state_nodes_with_action(state));
 
-    for (uint8_t node = 0; node < state->elect.nodes && cuts_any(&state->cuts); node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count && cuts_any(&state->cuts); node++) {
         if (!state_is_majority(state, set_with(cuts_two_way_peers(&state->cuts, node), node)))
             faulty = set_with(faulty, node);
     }
@@ -52,7 +52,7 @@ static void track_disks(struct failure_context *self, const struct state *state,
                         const struct event *event, struct node_set leaders) {
     struct node_set intact =
         set_minus(system_state(state)->system_nodes, kinds_non_members(&state->voters.kinds));
-    for (uint8_t id = 0; id < state->elect.nodes; id++) {
+    for (uint8_t id = 0; id < state->cluster.node_count; id++) {
         const struct state_node *node = &state->node[id];
         self->had_empty_leader |= set_has(leaders, id) && node->started_with_empty_disk;
         self->had_restored_leader |= set_has(leaders, id) && node->started_from_backup;

@@ -97,7 +97,7 @@ bool service_matches_header(const struct trace_header *header) {
 
 const char *system_check_header(const struct trace_header *header) {
     const struct system_setup *setup = system_setup(header);
-    if (setup->store_node_count >= header->elect.nodes)
+    if (setup->store_node_count >= header->cluster.node_count)
         return "`store_nodes` must be less than the number of nodes";
     if ((setup->has_external_client || setup->has_lookups) && !setup->has_clients)
         return "`external_client` and `lookups` need `clients`";

@@ -65,7 +65,7 @@ static void on_command(struct health *self, const struct event *event) {
 
 void health_handle_event(struct state *state, const struct event *event) {
     struct health *self = &system_state(state)->health;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (text_equal(state->node[node].role_name, ROLE_NAME_BACKOFF) &&
             set_has(state_running(state), node))
             self->last_backoff_us = event->t_us;
@@ -77,7 +77,7 @@ void health_handle_event(struct state *state, const struct event *event) {
         self->client_stuck_us = event->t_us;
         text_copy(self->client_error, sizeof self->client_error, event->custom_text);
     }
-    if (event->node >= state->elect.nodes)
+    if (event->node >= state->cluster.node_count)
         return;
 
     struct member_health *member = &self->member[event->node];
@@ -123,7 +123,7 @@ static bool needs_comparison(const struct state *state, uint8_t node) {
 struct node_set health_unready_nodes(const struct state *state, struct node_set nodes,
                                      int64_t now_us) {
     struct node_set found = set_union(state->partly_down, state->partly_paused);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (recovery_unready_reason(state, node, now_us) != NULL)
             found = set_with(found, node);
     }
@@ -134,7 +134,7 @@ struct node_set health_unready_nodes(const struct state *state, struct node_set 
 struct node_set health_unhealthy_nodes(const struct state *state, struct node_set nodes,
                                        int64_t since_us, int64_t now_us) {
     struct node_set found = health_unready_nodes(state, nodes, now_us);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const struct member_health *member = health_of(state, node);
         const bool matches =
             comparison_is_match(member->result) && member->requested_us >= since_us;
@@ -154,7 +154,7 @@ static bool has_exited(const struct state *state, uint8_t id) {
 
 struct node_set health_exited_nodes(const struct state *state) {
     struct node_set found = SET_EMPTY;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (has_exited(state, node))
             found = set_with(found, node);
     }
@@ -165,7 +165,7 @@ struct node_set health_exited_nodes(const struct state *state) {
 struct node_set health_broken_nodes(const struct state *state, int64_t now_us) {
     const int64_t served_us = time_min(system_state(state)->writes.last_us, now_us);
     struct node_set found = health_exited_nodes(state);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         const struct member_health *member = health_of(state, node);
         if (member->failure_count >= PERSISTENT_FAILURES &&
             served_us >= time_plus(member->failing_since_us, HEALTH_PERSISTENT_US))
@@ -180,7 +180,7 @@ bool health_client_is_starved(const struct state *state, uint8_t client) {
     const int64_t unserved_since_us = time_max(clients[client].last_us, state->disturbed_us);
     const struct node_set majority = state_main_component(state);
     for (uint8_t other = 0; other < CLIENTS_MAX; other++) {
-        const int64_t from_us = time_max(unserved_since_us, clients[other].streak_start_us);
+        const int64_t from_us = time_max(unserved_since_us, clients[other].acked_since_us);
         if ((other == CLIENT_EXTERNAL || set_has(majority, other)) &&
             clients[other].last_us >= time_plus(from_us, HEALTH_PERSISTENT_US))
             return true;
@@ -208,7 +208,7 @@ bool health_is_any_client_served(const struct state *state, int64_t for_us, int6
     const struct client_writes *clients = system_state(state)->writes.client;
     for (uint8_t i = 0; i < CLIENTS_MAX; i++) {
         if (clients[i].last_us + WRITES_LAG_US + WRITES_GAP_US >= now_us &&
-            clients[i].last_us - clients[i].streak_start_us >= for_us)
+            clients[i].last_us - clients[i].acked_since_us >= for_us)
             return true;
     }
 

@@ -39,7 +39,7 @@ static bool is_faulted(const struct state *state, uint8_t node) {
 
 /* A job claimed under a wrong clock is missed only when the true time catches up. */
 static void on_clock(struct job_faults *self, const struct state *state) {
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         const int64_t offset_us = state->clock_offset_us[i];
         self->max_clock_offset_us =
             time_max(self->max_clock_offset_us, time_max(offset_us, time_minus(0, offset_us)));
@@ -53,7 +53,7 @@ struct node_set job_faults_update(struct job_faults *self, const struct state *s
                                   const struct command *command) {
     const struct node_set store = state_store_nodes(state), before = self->faulted;
     struct node_set faulted = SET_EMPTY;
-    for (uint8_t i = 0; i < state->elect.nodes; i++)
+    for (uint8_t i = 0; i < state->cluster.node_count; i++)
         faulted = is_faulted(state, i) ? set_with(faulted, i) : faulted;
 
     const struct node_set impaired =
@@ -71,7 +71,7 @@ struct node_set job_faults_update(struct job_faults *self, const struct state *s
     if (command != NULL && system_command_kind(command) == SYSTEM_COMMAND_RESET)
         newly_faulted = set_minus(set_with(set_of(command->from), command->to), store);
 
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (set_has(set_union(newly_faulted, before), i))
             self->of_instance[i] = (struct job_exemption){ EXEMPTION_HOLDER, state->now_us };
     }

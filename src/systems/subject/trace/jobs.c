@@ -37,7 +37,7 @@ void jobs_init(struct jobs *self, const struct trace_header *header) {
     memset(self, 0, sizeof *self);
     self->every_us = setup->groups.has_job ? setup->every_us : 0;
     self->ready_us = TIME_NEVER;
-    self->grace_us = header->elect.timers.vote_timeout_us;
+    self->grace_us = header->cluster.timers.vote_timeout_us;
     for (int lock = 0; lock < WORK_LOCKS_MAX; lock++)
         self->schedule[lock].due_us = TIME_NEVER;
 }

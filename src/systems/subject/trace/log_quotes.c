@@ -196,7 +196,7 @@ static bool is_failure(const struct log_quotes *self, const struct event *event)
 void log_quotes_handle_event(struct state *state, const struct event *event) {
     struct log_quotes *self = &system_state(state)->quotes;
     const enum system_event_kind kind = system_event_kind(event);
-    const bool is_of_node = event->node < state->elect.nodes;
+    const bool is_of_node = event->node < state->cluster.node_count;
     self->had_link_fault |=
         self->phase == QUOTES_FAULTS &&
         (cuts_any(&state->cuts) || state->link_faults != 0 || !set_is_empty(state->obstructed));

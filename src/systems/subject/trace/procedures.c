@@ -90,7 +90,7 @@ static struct node_set minority_after(const struct state *state, const struct co
     struct cuts cuts = state->cuts;
     struct node_set found = SET_EMPTY;
     (void)cuts_apply(&cuts, command);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (!state_is_majority(state, cuts_two_way_peers(&cuts, node)))
             found = set_with(found, node);
     }

@@ -58,16 +58,16 @@ bool header_is_custom_system(const struct trace_header *header) {
 }
 
 struct node_set header_store_nodes(const struct trace_header *header) {
-    return set_minus(set_all(header->elect.nodes), header_instances(header));
+    return set_minus(set_all(header->cluster.node_count), header_instances(header));
 }
 
 struct node_set header_instances(const struct trace_header *header) {
-    return set_all((uint8_t)(header->elect.nodes - system_setup(header)->store_node_count));
+    return set_all((uint8_t)(header->cluster.node_count - system_setup(header)->store_node_count));
 }
 
 struct node_set header_system_nodes(const struct trace_header *header) {
     return programs_are_service(&header->programs) ? header_store_nodes(header)
-                                                   : set_all(header->elect.nodes);
+                                                   : set_all(header->cluster.node_count);
 }
 
 struct node_set header_client_nodes(const struct trace_header *header) {
@@ -112,7 +112,7 @@ struct resources header_resource_usage(const struct trace_header *header) {
     struct resources total = {};
 
     resources_add(&total, setup->node_resources, known);
-    resources_add(&total, assumed, header->elect.nodes - known + setup->app_count);
+    resources_add(&total, assumed, header->cluster.node_count - known + setup->app_count);
     return total;
 }
 

@@ -66,7 +66,7 @@ static void init_system(struct state *state, const struct trace_header *header) 
     jobs_init(&system->jobs, header);
 
     /* The store nodes are known before they report their roles. */
-    for (uint8_t i = 0; i < header->elect.nodes; i++) {
+    for (uint8_t i = 0; i < header->cluster.node_count; i++) {
         if (set_has(header_store_nodes(header), i))
             voters_set_role(&state->voters, i, "store");
     }
@@ -74,7 +74,7 @@ static void init_system(struct state *state, const struct trace_header *header) 
 
 static void on_command(struct state *state, const struct command *command) {
     struct system_state *system = system_state(state);
-    for (uint8_t i = 0; i < state->elect.nodes && command->kind == COMMAND_REVIVE; i++)
+    for (uint8_t i = 0; i < state->cluster.node_count && command->kind == COMMAND_REVIVE; i++)
         system->node[i].is_powered_on_by_peer &= !set_has(command->nodes, i);
 
     (void)packet_rules_apply_command(&system->packet_rules, command);
@@ -107,7 +107,7 @@ static void on_fence(struct state_node *node, struct system_node_state *system_n
 static struct node_set nodes_with_component_status(const struct state *state,
                                                    enum component_status status) {
     struct node_set found = SET_EMPTY;
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         const uint8_t *component = system_state(state)->node[i].component;
         if (component[COMPONENT_MANAGER] == status || component[COMPONENT_SERVER] == status)
             found = set_with(found, i);
@@ -192,7 +192,7 @@ static void fold_work(struct state *state, const struct event *event) {
 /* Replaces the adapter's declared failover time with the one derived from the nodes' settings. */
 static void adjust_failover(struct state *state) {
     struct system_state *system = system_state(state);
-    struct timers *timers = &state->elect.timers;
+    struct timers *timers = &state->cluster.timers;
     if (system->declared_failover_us == 0 || system->settings.failover_us == 0 ||
         system->settings.failover_us == system->declared_failover_us)
         return;
@@ -229,7 +229,7 @@ static void fold_system(struct state *state, const struct event *event) {
     else if (event->kind == EVENT_READY ||
              (system_event_kind(event) == SYSTEM_EVENT_SETTING && state_is_ready(state)))
         adjust_failover(state);
-    else if (event->node < state->elect.nodes)
+    else if (event->node < state->cluster.node_count)
         on_node(state, event);
 }
 
@@ -243,7 +243,7 @@ static struct partition_sides sides_of(const struct state *state, struct node_se
 static void update_store(struct state *state, const struct event *event) {
     struct system_state *system = system_state(state);
     struct node_set leaders = SET_EMPTY;
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (text_equal(state->node[i].role_name, system->leader_role_name))
             leaders = set_with(leaders, i);
     }
@@ -313,7 +313,8 @@ const struct availability *state_system_availability(const struct state *state) 
 
 bool state_store_is_unavailable(const struct state *state) {
     const struct system_state *system = system_state(state);
-    const struct node_set instances = set_minus(set_all(state->elect.nodes), system->system_nodes);
+    const struct node_set instances =
+        set_minus(set_all(state->cluster.node_count), system->system_nodes);
     return system->has_store &&
            set_is_empty(set_minus(system->store.leaders,
                                   packet_rules_blocking_all(&system->packet_rules, instances)));
@@ -321,7 +322,7 @@ bool state_store_is_unavailable(const struct state *state) {
 
 struct node_set state_nodes_with_action(const struct state *state) {
     struct node_set found = SET_EMPTY;
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (state->node[i].live && system_state(state)->node[i].has_running_action)
             found = set_with(found, i);
     }
@@ -405,7 +406,7 @@ static bool is_in_effect(const struct state *state, const struct command *comman
 
     const enum component_status expected =
         command_ends_component(command) ? COMPONENT_IS_DOWN : COMPONENT_IS_PAUSED;
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+    for (uint8_t i = 0; i < state->cluster.node_count; i++) {
         if (set_has(command->nodes, i) &&
             system->node[i].component[command_component(command)] != expected)
             return false;
@@ -418,7 +419,7 @@ static bool is_in_effect(const struct state *state, const struct command *comman
  * client. */
 static bool is_behind_firewall(const struct state *state, uint8_t leader) {
     struct node_set unfiltered = SET_EMPTY;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+    for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (!packet_rules_exist_between(&system_state(state)->packet_rules, leader, node))
             unfiltered = set_with(unfiltered, node);
     }

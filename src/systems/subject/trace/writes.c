@@ -342,7 +342,7 @@ static void add_served(struct writes *self, const struct event *event) {
         return;
 
     if (span.from_us - client->last_us > WRITES_GAP_US)
-        client->streak_start_us = span.from_us;
+        client->acked_since_us = span.from_us;
     client->batch_start_us = span.from_us;
     client->last_us = span.until_us;
     client->last_requested_us = system_event(event)->requested_us;

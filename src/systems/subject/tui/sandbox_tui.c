@@ -109,9 +109,9 @@ bool sandbox_undo_fault(const struct command *fault, struct command *out) {
 
 /* ---- :exec ---- */
 
-/* `job` is a struct process, or NULL. */
-static void close_exec(void *job) {
-    struct process *process = job;
+/* `handle` is a struct process, or NULL. */
+static void close_exec(void *handle) {
+    struct process *process = handle;
     if (process == NULL)
         return;
 
@@ -143,19 +143,19 @@ static void *start_exec(uint8_t node, const char *command, struct err_info *info
     text_append_char(&line, ' ');
     text_append_posix_quoted(&line, command);
 
-    struct process *job = line.truncated ? NULL : calloc(1, sizeof *job);
+    struct process *process = line.truncated ? NULL : calloc(1, sizeof *process);
     err_info_set(info, "the command is too long, or there is not enough memory");
-    if (job != NULL && programs_open(info) == ERR_NONE &&
-        process_start(job, &programs_launcher, line.data, info) == ERR_NONE)
-        return job;
+    if (process != NULL && programs_open(info) == ERR_NONE &&
+        process_start(process, &programs_launcher, line.data, info) == ERR_NONE)
+        return process;
 
-    close_exec(job);
+    close_exec(process);
     return NULL;
 }
 
 /* Returns the exit status, or -1 while the command runs.  Also bounds the size of its log. */
-static int poll_exec(void *job) {
-    struct process *process = job;
+static int poll_exec(void *handle) {
+    struct process *process = handle;
     process_reap(process);
     if (process->pid == 0)
         return process_shell_status(process->wait_status);
@@ -164,11 +164,11 @@ static int poll_exec(void *job) {
     return -1;
 }
 
-static void append_exec_path(const void *job, struct text *out) {
-    process_append_log_path(job, out);
+static void append_exec_path(const void *handle, struct text *out) {
+    process_append_log_path(handle, out);
 }
 
-const struct node_job sandbox_exec_job = {
+const struct node_exec sandbox_exec = {
     .word = "exec",
     .syntax = "exec NODE COMMAND",
     .help = "run a command inside a node of a real system: exec B redis-cli role",

@@ -17,6 +17,6 @@ void sandbox_add_access_status(const struct trace_header *header, struct strip *
 /* One element: the embedded assets/dashboard-help-systems.txt. */
 extern const struct builtin sandbox_help[];
 extern const struct glyph sandbox_glyphs[];
-extern const struct node_job sandbox_exec_job;
+extern const struct node_exec sandbox_exec;
 void sandbox_offer_faults(const struct fault_menu *menu);
 bool sandbox_undo_fault(const struct command *fault, struct command *out);

@@ -48,7 +48,7 @@ static void describe_node(const struct state *state, uint8_t node, int64_t now_u
 
 static void describe_title(const struct trace_header *header, int cols, struct run_title *out) {
     const struct system_setup *setup = system_setup(header);
-    const unsigned instances = header->elect.nodes - setup->store_node_count;
+    const unsigned instances = header->cluster.node_count - setup->store_node_count;
     (void)cols;
 
     out->product = setup->system_version;
@@ -344,7 +344,7 @@ static struct key_targets choose_key_targets(const struct state *state, int64_t 
 static bool must_work(const struct state *state) {
     const struct node_set running = set_intersect(state_instances(state), state_running(state));
     bool can_work = false;
-    for (uint8_t node = 0; node < state->elect.nodes; node++)
+    for (uint8_t node = 0; node < state->cluster.node_count; node++)
         can_work |= set_has(running, node) && !service_is_partitioned_from_store(state, node);
 
     return can_work && service_store_problem(state, NULL) == NULL;
@@ -368,7 +368,7 @@ const struct subject_tui service_tui = {
     .help = sandbox_help,
     .offer_faults = sandbox_offer_faults,
     .invert_fault = sandbox_undo_fault,
-    .job = &sandbox_exec_job,
+    .exec = &sandbox_exec,
     .choose_targets = choose_key_targets,
     .describe_saved_run = describe_saved,
 

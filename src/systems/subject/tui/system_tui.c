@@ -264,7 +264,7 @@ const struct subject_tui system_tui = {
     .help = sandbox_help,
     .offer_faults = sandbox_offer_faults,
     .invert_fault = sandbox_undo_fault,
-    .job = &sandbox_exec_job,
+    .exec = &sandbox_exec,
     .fill_most_capable_header = assume_setup,
     .phrases[PHRASE_OTHER_CLUSTER_HELP] =
         "Type it, with its options: redis --min-replicas-to-write 1",

@@ -1,5 +1,5 @@
-/* The sheet that shows the output of a command run inside a node; see struct node_job. */
-#include "tui/pages/page_job.h"
+/* The sheet that shows the output of a command run inside a node; see struct node_exec. */
+#include "tui/pages/page_exec.h"
 
 #include <string.h>
 
@@ -16,9 +16,9 @@
 #include "tui/widgets/sheet.h"
 
 static struct {
-    const struct node_job *kind;
-    void *job;  /* owned; valid while the sheet is open */
-    int status; /* negative while it runs */
+    const struct node_exec *kind;
+    void *process; /* owned; valid while the sheet is open */
+    int status;    /* negative while it runs */
     char title[48];
 } state;
 
@@ -26,8 +26,8 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     struct text path = text_local(300);
     (void)d;
     if (state.status < 0)
-        state.status = state.kind->poll(state.job);
-    state.kind->append_output_path(state.job, &path);
+        state.status = state.kind->poll(state.process);
+    state.kind->append_output_path(state.process, &path);
     sheet->title = state.title;
     output_add_tail(sheet, path.data, state.status > 0 ? STYLE_ERROR : STYLE_DIM,
                     state.status < 0 ? "running; Esc stops it"
@@ -35,10 +35,10 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
 }
 
 static void stop(void) {
-    state.kind->close(state.job);
+    state.kind->close(state.process);
 }
 
-static const struct page job_page = {
+static const struct page exec_page = {
     .title = "Program output",
     .kind = PAGE_SHEET,
     .key = { .label = "o", .press = key_close },
@@ -46,8 +46,8 @@ static const struct page job_page = {
     .close = stop,
 };
 
-bool job_start(struct dashboard *d, const char *line) {
-    const struct node_job *kind = subject_tui_of(d->view->header.subject)->job;
+bool exec_start(struct dashboard *d, const char *line) {
+    const struct node_exec *kind = subject_tui_of(d->view->header.subject)->exec;
     /* Clearing the bit makes a letter upper case.  Any other character gives an out-of-range node,
      * which is rejected below. */
     const uint8_t node = (uint8_t)((line[0] & ~('a' - 'A')) - 'A');
@@ -74,9 +74,9 @@ bool job_start(struct dashboard *d, const char *line) {
         text_format(state.title, sizeof state.title, "%s %s", kind->word, line);
         state.status = -1;
         state.kind = kind;
-        state.job = kind->start(node, command, &info);
-        if (state.job != NULL)
-            page_open(d, &job_page);
+        state.process = kind->start(node, command, &info);
+        if (state.process != NULL)
+            page_open(d, &exec_page);
         else
             status_message_error(d, "%s", info.text);
     }

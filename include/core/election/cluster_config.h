@@ -1,4 +1,5 @@
-/* The configuration of the built-in election. */
+/* The size and timers of a cluster, whatever its nodes run, and the rules of the built-in
+ * election. */
 #pragma once
 
 #include <stdint.h>
@@ -9,8 +10,8 @@
 #include "core/election/timers.h"
 
 /* Shared by all nodes and constant during a run. */
-struct elect_config {
-    uint8_t nodes;           /* NODES_MIN..NODES_MAX, or 1 for a store alone */
+struct cluster_config {
+    uint8_t node_count;      /* NODES_MIN..NODES_MAX, or 1 for a store alone */
     uint8_t next[NODES_MAX]; /* next[i] is the successor of node i on the ring */
     enum quorum_policy policy;
     struct timers timers;
