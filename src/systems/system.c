@@ -490,7 +490,7 @@ static int64_t do_pending_work(struct system *self) {
         continue;
 
     cluster->has_failed |= self->host.is_out_of_memory || self->workload.clients.out_of_memory ||
-                           self->network.connections.out_of_memory || self->follower.out_of_memory;
+                           self->network.connections.out_of_memory;
     /* Wake up at the cluster clock's limit, too, so that the members are frozen when it pauses. */
     const int64_t next_us = time_min(time_min(sim_next_us(sim), self->next_tick_us),
                                      time_min(search_us, cluster->clock.pause_at_us));
@@ -923,7 +923,7 @@ static enum err open_all(struct system *self, struct err_info *info) {
     if (err == ERR_NONE)
         err = members_save_logs(&self->members, info);
     if (err == ERR_NONE)
-        err = log_follower_open(&self->follower, &self->logs, self->members.config.name, info);
+        log_follower_open(&self->follower, &self->logs, self->members.config.name);
 
     for (uint8_t id = 0; err == ERR_NONE && id < self->node_count; id++)
         err = start_member(self, id, info);

@@ -51,7 +51,7 @@ static inline void feed(const char *text) {
 }
 
 static inline const struct facts *end_log(void) {
-    assert_int_equal(log_input_end(input, &info), ERR_NONE);
+    log_input_end(input);
     return log_reader_finish(reader);
 }
 

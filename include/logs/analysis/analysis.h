@@ -16,7 +16,7 @@ struct analysis_options {
 
 /* Analyzes `facts` (the log lines that matched a rule), which must outlive the analysis.  Free *out
  * even after an error.  Returns ERR_TRACE if no rules match the logs or options->group does not
- * exist, ERR_USAGE if the logs come from too many nodes, or ERR_NO_MEMORY. */
+ * exist, or ERR_USAGE if the logs come from too many nodes. */
 enum err analysis_new(struct analysis **out, const struct facts *facts,
                       const struct analysis_options *options, struct err_info *info);
 

@@ -42,15 +42,14 @@ struct line_match {
 
 struct line_matcher;
 
-/* Returns a matcher for the logs of `system`, or NULL if memory runs out.  If no rule file has that
+/* Returns a matcher for the logs of `system`.  If no rule file has that
  * name (as for ""), the matcher uses the rules that have matched the most lines so far. */
 struct line_matcher *line_matcher_open(const char *system);
 /* NULL is allowed. */
 void line_matcher_close(struct line_matcher *self);
 
-/* Matches line[0, length), which may contain any byte except newline.  Returns false if memory runs
- * out. */
-bool line_matcher_match(struct line_matcher *self, const char *line, size_t length,
+/* Matches line[0, length), which may contain any byte except newline. */
+void line_matcher_match(struct line_matcher *self, const char *line, size_t length,
                         struct line_match *out);
 
 /* The strings live as long as the matcher. */

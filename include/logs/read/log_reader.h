@@ -1,5 +1,4 @@
-/* The log reader: owns the rules and the inputs, and stores the lines that match a rule.  After
- * ERR_NO_MEMORY it can only be closed. */
+/* The log reader: owns the rules and the inputs, and stores the lines that match a rule. */
 #pragma once
 
 #include <stddef.h>
@@ -9,7 +8,7 @@
 struct facts;
 struct log_reader;
 
-/* Returns a reader without rules, or NULL if memory runs out. */
+/* Returns a reader without rules. */
 struct log_reader *log_reader_open(void);
 
 void log_reader_close(struct log_reader *self); /* also frees the inputs; NULL is allowed */
@@ -26,7 +25,7 @@ bool log_reader_has_system(const struct log_reader *self, const char *system);
 /* Returns ERR_TRACE if none of the inputs was a log.  Call after reading. */
 enum err log_reader_check_has_logs(const struct log_reader *self, struct err_info *info);
 
-/* Returns the facts (the lines that matched a rule) of all inputs, or NULL if memory runs out.  The
+/* Returns the facts (the lines that matched a rule) of all inputs.  The
  * result may contain no logs, and lives as long as the reader.  Call once, after all inputs have
  * ended. */
 const struct facts *log_reader_finish(struct log_reader *self);

@@ -74,9 +74,9 @@ static int explain_line(const struct options *options) {
 
     struct log_reader *reader;
     struct err_info info = {};
-    enum err err = logs_load(&reader, options_text(options, "rules"), &info);
+    const enum err err = logs_load(&reader, options_text(options, "rules"), &info);
     if (err == ERR_NONE)
-        err = one_line_explain(reader, options_text(options, "line"), &info);
+        one_line_explain(reader, options_text(options, "line"));
     log_reader_close(reader);
     return diagnostics_report(err, &info);
 }

@@ -218,10 +218,7 @@ static enum err read_logs(struct explain_input *self, const struct explain_reque
     if (err != ERR_NONE)
         return err;
 
-    const struct facts *facts = log_reader_finish(self->reader);
-    if (facts == NULL)
-        return ERR_NO_MEMORY;
-    return analysis_new(&self->analysis, facts, &request->analysis, info);
+    return analysis_new(&self->analysis, log_reader_finish(self->reader), &request->analysis, info);
 }
 
 /* ---- all input types ---- */

@@ -12,17 +12,7 @@
 #include "logs/analysis/system_detection.h"
 #include "logs/analysis/problems.h"
 #include "logs/analysis/writers.h"
-
-static enum err check_errors(const struct analysis *self, struct err_info *info) {
-    if (self->out_of_memory)
-        return ERR_NO_MEMORY;
-    if (self->has_too_many_nodes)
-        return err_describe(info, ERR_USAGE,
-                            "these logs come from more than %d nodes; pass only the logs of one "
-                            "cluster and of the relevant period",
-                            LOG_NODES_MAX);
-    return ERR_NONE;
-}
+#include "runtime/threads/memory.h"
 
 static enum err run_steps(struct analysis *self, const struct analysis_options *options,
                           struct err_info *info) {
@@ -31,30 +21,27 @@ static enum err run_steps(struct analysis *self, const struct analysis_options *
         return err;
 
     writers_assign(self);
-    err = check_errors(self, info);
-    if (err != ERR_NONE)
-        return err;
+    if (self->has_too_many_nodes)
+        return err_describe(info, ERR_USAGE,
+                            "these logs come from more than %d nodes; pass only the logs of one "
+                            "cluster and of the relevant period",
+                            LOG_NODES_MAX);
 
     nodes_resolve_peers(self);
     clocks_merge(self);
-    err = check_errors(self, info);
-    if (err == ERR_NONE)
-        err = groups_choose(self, options->group, info);
+    err = groups_choose(self, options->group, info);
     if (err != ERR_NONE)
         return err;
 
     leadership_collect(self);
     changes_collect(self);
     problems_collect(self);
-    return check_errors(self, info);
+    return ERR_NONE;
 }
 
 enum err analysis_new(struct analysis **out, const struct facts *facts,
                       const struct analysis_options *options, struct err_info *info) {
-    *out = calloc(1, sizeof **out);
-    if (*out == NULL)
-        return ERR_NO_MEMORY;
-
+    *out = xcalloc(1, sizeof **out);
     (*out)->facts = facts;
     (*out)->group = "";
     return run_steps(*out, options, info);

@@ -32,15 +32,14 @@ static bool is_repetition(const struct role_change *change, const struct log_ent
     return !entry_has_meaning(entry, MEANS_EVENT) || entry_is_same_event(first, entry);
 }
 
-/* Returns false if memory runs out. */
-static bool add_entry(struct analysis *self, struct active_changes *active_changes,
+static void add_entry(struct analysis *self, struct active_changes *active_changes,
                       const struct log_entry *entry) {
     for (int i = 0; i < active_changes->count; i++) {
         struct role_change *change = &self->changes.data[active_changes->changes[i]];
         if (is_repetition(change, entry)) {
             change->count += entry_is_same_line(change->last, entry) ? 0 : entry->fact->occurrences;
             change->last = entry;
-            return true;
+            return;
         }
     }
 
@@ -53,7 +52,7 @@ static bool add_entry(struct analysis *self, struct active_changes *active_chang
 
     active_changes->changes[retained] = self->changes.count;
     active_changes->count = retained + 1;
-    return list_add(&self->changes, (struct role_change){ entry, entry, entry->fact->occurrences });
+    list_add(&self->changes, (struct role_change){ entry, entry, entry->fact->occurrences });
 }
 
 void changes_collect(struct analysis *analysis) {
@@ -64,9 +63,6 @@ void changes_collect(struct analysis *analysis) {
             !analysis_includes(analysis, entry))
             continue;
 
-        if (!add_entry(analysis, &by_process[entry->node][entry_is_from_sentinel(entry)], entry)) {
-            analysis->out_of_memory = true;
-            return;
-        }
+        add_entry(analysis, &by_process[entry->node][entry_is_from_sentinel(entry)], entry);
     }
 }

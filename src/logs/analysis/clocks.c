@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "logs/read/list.h"
+#include "runtime/threads/memory.h"
 
 /* A message may be sent this long before the timestamp of its log line. */
 #define LOGGING_DELAY_US (100 * US_PER_MS)
@@ -67,8 +68,7 @@ static void assign_clocks(struct analysis *self) {
 
 /* ---- messages -------------------------------------------------------------------------------- */
 
-/* Returns false if memory runs out. */
-static bool collect_message_events(struct aligner *self) {
+static void collect_message_events(struct aligner *self) {
     LIST_EACH (const struct log_entry, entry, &self->analysis->entries) {
         const struct log_rule *rule = entry->fact->rule;
         if (!entry->fact->has_time || entry->node == LOG_NODE_NONE ||
@@ -77,12 +77,11 @@ static bool collect_message_events(struct aligner *self) {
 
         const struct message_event send_event = { entry, rule->sent_message, .is_receive = false };
         const struct message_event arrival = { entry, rule->received_message, .is_receive = true };
-        if ((send_event.name[0] != '\0' && !list_add(&self->events, send_event)) ||
-            (arrival.name[0] != '\0' && !list_add(&self->events, arrival)))
-            return false;
+        if (send_event.name[0] != '\0')
+            list_add(&self->events, send_event);
+        if (arrival.name[0] != '\0')
+            list_add(&self->events, arrival);
     }
-
-    return true;
 }
 
 /* Returns 0 if both events can belong to the same message. */
@@ -275,15 +274,10 @@ static void sort_entries(struct analysis *self) {
 }
 
 void clocks_merge(struct analysis *analysis) {
-    struct aligner *self = calloc(1, sizeof *self);
-    if (self == NULL) {
-        analysis->out_of_memory = true;
-        return;
-    }
-
+    struct aligner *self = xcalloc(1, sizeof *self);
     self->analysis = analysis;
     assign_clocks(analysis);
-    analysis->out_of_memory |= !collect_message_events(self);
+    collect_message_events(self);
     collect_bounds(self);
     align_all_clocks(self);
     free(self->events.data);

@@ -164,8 +164,7 @@ struct analysis {
     LIST(struct role_change) changes;
     LIST(struct problem) problems;
 
-    /* If either flag is set, the analysis aborts after the current step. */
-    bool has_too_many_nodes, out_of_memory;
+    bool has_too_many_nodes; /* the analysis then stops after writers_assign() */
 };
 
 static inline bool analysis_includes(const struct analysis *self, const struct log_entry *entry) {

@@ -77,14 +77,12 @@ static int by_name(const void *left, const void *right) {
     return a->name != b->name ? strcmp(a->name, b->name) : compare(a->last - b->last, 0);
 }
 
-/* Returns false if memory runs out. */
-static bool list_groups(const struct analysis *self, group_list *groups) {
+static void list_groups(const struct analysis *self, group_list *groups) {
     const uint32_t events =
         MEANS_LEADING | MEANS_STOPPED_LEADING | MEANS_KNOWN_LEADER | MEANS_NO_LEADER;
     LIST_EACH (const struct log_entry, entry, &self->entries) {
-        if (entry->group[0] != '\0' && entry_has_meaning(entry, events) &&
-            !list_add(groups, (struct group){ .name = entry->group, .last = entry }))
-            return false;
+        if (entry->group[0] != '\0' && entry_has_meaning(entry, events))
+            list_add(groups, (struct group){ .name = entry->group, .last = entry });
     }
 
     list_sort(groups, by_name);
@@ -102,7 +100,6 @@ static bool list_groups(const struct analysis *self, group_list *groups) {
     }
 
     groups->count = count;
-    return true;
 }
 
 static bool ends_without_leader(const struct group *group) {
@@ -148,8 +145,8 @@ static enum err choose(struct analysis *self, group_list *groups, const char *re
 
     self->group = chosen;
     LIST_EACH (const struct group, group, groups) {
-        if (group->name != chosen && !list_add(&self->other_groups, group->name))
-            return ERR_NO_MEMORY;
+        if (group->name != chosen)
+            list_add(&self->other_groups, group->name);
     }
 
     return ERR_NONE;
@@ -160,8 +157,8 @@ enum err groups_choose(struct analysis *analysis, const char *requested, struct 
         requested = assign_shard_groups(analysis, requested);
 
     group_list groups = {};
-    const enum err err =
-        list_groups(analysis, &groups) ? choose(analysis, &groups, requested, info) : ERR_NO_MEMORY;
+    list_groups(analysis, &groups);
+    const enum err err = choose(analysis, &groups, requested, info);
     free(groups.data);
     return err;
 }

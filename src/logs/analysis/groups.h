@@ -7,5 +7,5 @@
 /* Selects the election whose name contains `requested`.  In a sharded system, `requested` may also
  * name a node, which selects that node's shard.  If `requested` is NULL, prefers an election that
  * ends without a leader, then the one with the most events.  Returns ERR_TRACE if there is no such
- * election, or ERR_NO_MEMORY. */
+ * election. */
 enum err groups_choose(struct analysis *analysis, const char *requested, struct err_info *info);

@@ -200,7 +200,7 @@ static void add_overlap(struct analysis *self, const struct leadership *old,
     };
     overlap.interval = clocks_interval(self, overlap.first, overlap.last);
     overlap.interval.is_known &= !entry_is_same_line(overlap.first, overlap.last);
-    self->out_of_memory |= !list_add(&self->overlaps, overlap);
+    list_add(&self->overlaps, overlap);
 }
 
 static void collect_overlaps(struct analysis *self) {
@@ -218,10 +218,7 @@ static void collect_overlaps(struct analysis *self) {
 void leadership_collect(struct analysis *analysis) {
     /* Each entry begins at most one leadership, so the list is never reallocated and pointers stay
      * valid. */
-    if (!list_grow(&analysis->leaderships, analysis->entries.count)) {
-        analysis->out_of_memory = true;
-        return;
-    }
+    list_grow(&analysis->leaderships, analysis->entries.count);
 
     struct leader_tracker self = { .analysis = analysis };
     LIST_EACH (struct log_entry, entry, &analysis->entries) {

@@ -95,10 +95,8 @@ static void set_first_of_kind(struct analysis *self) {
 void problems_collect(struct analysis *analysis) {
     LIST_EACH (const struct log_entry, entry, &analysis->entries) {
         const struct problem line = { entry, entry, entry, .count = entry->fact->occurrences };
-        if (entry->fact->rule->cause != NULL && !list_add(&analysis->problems, line)) {
-            analysis->out_of_memory = true;
-            return;
-        }
+        if (entry->fact->rule->cause != NULL)
+            list_add(&analysis->problems, line);
     }
 
     list_sort(&analysis->problems, by_content);

@@ -37,20 +37,17 @@ static void count_fact(struct score *score, const struct log *log, const struct 
     }
 }
 
-/* Returns false if memory runs out. */
-static bool count_log(score_list *scores, const struct log *log) {
+static void count_log(score_list *scores, const struct log *log) {
     for (size_t i = 0; i < log->fact_count; i++) {
         const struct log_system *system = log->facts[i].rule->system;
         size_t at = 0;
         while (at < scores->count && scores->data[at].system != system)
             at++;
-        if (at == scores->count && !list_add(scores, (struct score){ .system = system }))
-            return false;
+        if (at == scores->count)
+            list_add(scores, (struct score){ .system = system });
 
         count_fact(&scores->data[at], log, &log->facts[i]);
     }
-
-    return true;
 }
 
 static bool relies_on(const struct log_system *system, const struct log_system *other) {
@@ -188,8 +185,7 @@ static enum err add_entries(struct analysis *self, const struct log *log, struct
             .clock = LOG_NODE_NONE,
         };
         entry.meanings |= inherited_meaning(self, &entry);
-        if (!list_add(&self->entries, entry))
-            return ERR_NO_MEMORY;
+        list_add(&self->entries, entry);
     }
 
     return ERR_NONE;
@@ -198,11 +194,10 @@ static enum err add_entries(struct analysis *self, const struct log *log, struct
 enum err system_choose(struct analysis *analysis, const char *requested, struct err_info *info) {
     const struct facts *facts = analysis->facts;
     score_list scores = {};
-    bool ok = true;
-    for (size_t i = 0; ok && i < facts->log_count; i++)
-        ok = count_log(&scores, &facts->logs[i]);
+    for (size_t i = 0; i < facts->log_count; i++)
+        count_log(&scores, &facts->logs[i]);
 
-    enum err err = ok ? choose(analysis, &scores, requested, info) : ERR_NO_MEMORY;
+    enum err err = choose(analysis, &scores, requested, info);
     free(scores.data);
 
     for (size_t i = 0; err == ERR_NONE && i < facts->log_count; i++)

@@ -6,6 +6,7 @@
 
 #include "core/base/text.h"
 #include "logs/analysis/name.h"
+#include "runtime/threads/memory.h"
 
 enum { SELF_NAMES_MAX = 8 };
 
@@ -197,13 +198,9 @@ static int by_content(const void *left, const void *right) {
     return order != 0 ? order : compare(a - b, 0);
 }
 
-/* Returns false if memory runs out. */
-static bool drop_duplicates(struct analysis *analysis) {
+static void drop_duplicates(struct analysis *analysis) {
     const size_t count = analysis->entries.count;
-    struct log_entry **sorted = malloc(count * sizeof(struct log_entry *));
-    if (sorted == NULL)
-        return false;
-
+    struct log_entry **sorted = xmalloc(count * sizeof(struct log_entry *));
     for (size_t i = 0; i < count; i++)
         sorted[i] = &analysis->entries.data[i];
     qsort(sorted, count, sizeof(struct log_entry *), by_content);
@@ -225,12 +222,10 @@ static bool drop_duplicates(struct analysis *analysis) {
         if (analysis->entries.data[i].fact != NULL)
             analysis->entries.data[analysis->entries.count++] = analysis->entries.data[i];
     }
-
-    return true;
 }
 
 void writers_assign(struct analysis *analysis) {
     assign_nodes(analysis);
-    analysis->out_of_memory |= !drop_duplicates(analysis);
+    drop_duplicates(analysis);
     mark_mixed_logs(analysis);
 }

@@ -6,6 +6,7 @@
 
 #include "core/base/error.h"
 #include "core/base/hash.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "logs/read/fact.h"
 #include "logs/read/line.h"
@@ -15,6 +16,7 @@
 #include "logs/read/matcher.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
+#include "runtime/threads/memory.h"
 
 enum {
     NAMES_BYTES_MAX = 1 << 16, /* the pool of interned names is emptied beyond this size */
@@ -48,17 +50,15 @@ struct candidate {
 
 /* ---- rules ---- */
 
-static bool add_rules(struct line_matcher *self) {
+static void add_rules(struct line_matcher *self) {
     struct err_info info;
     for (int i = 0; i < log_rule_count; i++) {
         const struct slice text = { log_rules[i].contents, log_rules[i].length };
-        if (matcher_add_rules(self->matcher, log_rules[i].name, text, &info) != ERR_NONE ||
-            !list_add(&self->uses,
-                      (struct rule_use){ .file = matcher_last_rule_file(self->matcher) }))
-            return false;
+        ENSURE(matcher_add_rules(self->matcher, log_rules[i].name, text, &info) == ERR_NONE);
+        list_add(&self->uses, (struct rule_use){ .file = matcher_last_rule_file(self->matcher) });
     }
 
-    return matcher_compile(self->matcher);
+    matcher_compile(self->matcher);
 }
 
 /* Enables all rules of the system, plus the problem rules of the systems that it relies on or
@@ -82,16 +82,9 @@ static void select_rules(struct line_matcher *self, const char *name) {
 }
 
 struct line_matcher *line_matcher_open(const char *system) {
-    struct line_matcher *self = calloc(1, sizeof *self);
-    if (self == NULL)
-        return NULL;
-
+    struct line_matcher *self = xcalloc(1, sizeof *self);
     self->matcher = matcher_open();
-    if (self->matcher == NULL || !add_rules(self)) {
-        line_matcher_close(self);
-        return NULL;
-    }
-
+    add_rules(self);
     select_rules(self, system);
     return self;
 }
@@ -167,14 +160,12 @@ static bool outranks(const struct candidate *a, const struct candidate *b) {
     return a->use->unique_lines > b->use->unique_lines;
 }
 
-/* Returns false if memory runs out. */
-static bool find_best(struct line_matcher *self, struct slice text, struct candidate *best) {
+static void find_best(struct line_matcher *self, struct slice text, struct candidate *best) {
     matcher_begin(self->matcher, text);
 
     for (const struct slice *part; (part = matcher_next(self->matcher)) != NULL;) {
         struct candidate next = { .part = *part };
-        if (!matcher_fill_fact(self->matcher, &self->names, &next.fact))
-            return false;
+        matcher_fill_fact(self->matcher, &self->names, &next.fact);
 
         const struct log_rule *rule = next.fact.rule;
         struct rule_use *use = use_of(self, rule);
@@ -184,8 +175,6 @@ static bool find_best(struct line_matcher *self, struct slice text, struct candi
         if (applies(self, use, rule) && outranks(&next, best))
             *best = next;
     }
-
-    return !matcher_is_out_of_memory(self->matcher);
 }
 
 /* ---- describing the match ---- */
@@ -245,7 +234,7 @@ static void format_excerpt(const struct log_line *line, struct slice part, struc
         text_append_char(out, *from == '\t' ? ' ' : *from);
 }
 
-bool line_matcher_match(struct line_matcher *self, const char *line, size_t length,
+void line_matcher_match(struct line_matcher *self, const char *line, size_t length,
                         struct line_match *out) {
     *out = (struct line_match){ .rule_file = "", .problem = "", .peer = "" };
     if (self->names.name_bytes > NAMES_BYTES_MAX)
@@ -255,20 +244,19 @@ bool line_matcher_match(struct line_matcher *self, const char *line, size_t leng
                                  strnlen(line, length < LOG_LINE_BYTES ? length : LOG_LINE_BYTES) };
     const struct slice loaded = line_load(&self->buffers, bytes, true);
     if (loaded.length == 0)
-        return true;
+        return;
 
     struct log_line read;
     struct candidate best = { .class = MATCH_NONE };
     line_parse(&self->buffers, matcher_writer_keys(self->matcher), loaded, &read);
     if (read.kind != LINE_MESSAGE)
-        return true;
-    if (!find_best(self, read.text, &best))
-        return false;
+        return;
 
+    find_best(self, read.text, &best);
     struct text text = text_init(out->text, sizeof out->text);
     format_excerpt(&read, best.part, &text);
     if (best.class == MATCH_NONE)
-        return true;
+        return;
 
     const struct log_rule *rule = best.fact.rule;
     out->class = best.class;
@@ -281,6 +269,4 @@ bool line_matcher_match(struct line_matcher *self, const char *line, size_t leng
         if (rule->routine == ROUTINE_UNLESS_REPEATED && out->min_count < REPEATED_MIN)
             out->min_count = REPEATED_MIN;
     }
-
-    return true;
 }

@@ -140,14 +140,13 @@ static bool is_repetition(const struct builder *self, const struct repeat_run *r
            (fact->rule->meanings & (MEANS(LEADS) | MEANS_KNOWN_LEADER)) == 0;
 }
 
-static bool add_repetition(struct builder *self, struct repeat_run *repeat_run, struct fact fact,
+static void add_repetition(struct builder *self, struct repeat_run *repeat_run, struct fact fact,
                            struct pool *texts) {
     static const char blank[FACT_TEXT_BYTES];
     if (repeat_run->latest_text == NULL) {
         repeat_run->latest_text = pool_copy(texts, (struct slice){ blank, sizeof blank });
         repeat_run->latest = self->facts.count;
-        if (repeat_run->latest_text == NULL || !list_add(&self->facts, fact))
-            return false;
+        list_add(&self->facts, fact);
     } else {
         fact.occurrences += self->facts.data[repeat_run->latest].occurrences;
     }
@@ -155,7 +154,6 @@ static bool add_repetition(struct builder *self, struct repeat_run *repeat_run, 
     memcpy(repeat_run->latest_text, fact.line.text, strlen(fact.line.text) + 1);
     fact.line.text = repeat_run->latest_text;
     self->facts.data[repeat_run->latest] = fact;
-    return true;
 }
 
 /* Ends the runs that `fact` supersedes, and starts a new run for it. */
@@ -171,25 +169,24 @@ static void begin_run(struct builder *self, const struct fact *fact) {
     self->run_count = retained;
 }
 
-bool builder_add_fact(struct builder *self, struct fact fact, struct pool *texts) {
+void builder_add_fact(struct builder *self, struct fact fact, struct pool *texts) {
     fact.line.at = self->last.at;
     fact.backward_jumps = self->violations[OLDEST_FIRST].significant;
     fact.forward_jumps = self->violations[NEWEST_FIRST].significant;
 
     for (int i = self->run_count; i-- > 0;) {
-        if (is_repetition(self, &self->runs[i], &fact))
-            return add_repetition(self, &self->runs[i], fact, texts);
+        if (is_repetition(self, &self->runs[i], &fact)) {
+            add_repetition(self, &self->runs[i], fact, texts);
+            return;
+        }
     }
 
     if (self->last_text == NULL || !text_equal(self->last_text, fact.line.text))
         self->last_text = pool_copy(texts, slice_of(fact.line.text));
     fact.line.text = self->last_text;
-    if (fact.line.text == NULL || !list_grow(&self->facts, 1))
-        return false;
 
     begin_run(self, &fact);
-    self->facts.data[self->facts.count++] = fact;
-    return true;
+    list_add(&self->facts, fact);
 }
 
 /* ---- result ---- */

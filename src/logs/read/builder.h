@@ -51,8 +51,8 @@ void builder_add_timestamp(struct builder *self, struct span at, uint64_t line_n
                            struct slice text);
 
 /* Adds `fact`, filling in its time and its counts of timestamp jumps.  Copies its text into
- * `texts`.  Returns false if memory runs out. */
-bool builder_add_fact(struct builder *self, struct fact fact, struct pool *texts);
+ * `texts`. */
+void builder_add_fact(struct builder *self, struct fact fact, struct pool *texts);
 
 /* Returns true if `fact` shows a state change since `older`, a fact of the same process.  A later
  * line equal to `older` is then not a mere repetition. */

@@ -13,6 +13,7 @@
 #include "logs/read/pattern.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
+#include "runtime/threads/memory.h"
 
 enum { SENTENCE_BYTES_MAX = 700, TIMES_MAX = 1000000 };
 
@@ -40,13 +41,10 @@ static enum err begin_block(const struct block_line *self, enum cause_kind kind)
             return reject(self, "an earlier block has the same name");
     }
 
-    struct log_cause *cause = list_grow(&file->causes, 1) ? malloc(sizeof *cause) : NULL;
-    if (cause == NULL)
-        return ERR_NO_MEMORY;
-
+    struct log_cause *cause = xmalloc(sizeof *cause);
     *cause = (struct log_cause){ self->value,  kind,         .line_no = self->line_no,
                                  .advice = "", .unless = "", .repro_command = "" };
-    file->causes.data[file->causes.count++] = cause;
+    list_add(&file->causes, cause);
     file->rule_template =
         (struct log_rule){ MEANS(CAUSE), .system = &file->system, .cause = cause };
     return ERR_NONE;
@@ -133,7 +131,8 @@ static enum err add_line(const struct block_line *self, bool is_shared) {
     rule.line_no = self->line_no;
     rule.pattern = self->value;
     rule.is_shared = is_shared;
-    return list_add(&self->file->rules, rule) ? ERR_NONE : ERR_NO_MEMORY;
+    list_add(&self->file->rules, rule);
+    return ERR_NONE;
 }
 
 static enum err parse_unique_line(const struct block_line *self) {
@@ -159,7 +158,7 @@ static enum err parse_advice(const struct block_line *self) {
         return reject(self, "the advice is too long");
 
     self->cause->advice = pool_copy(&self->file->pool, slice_of(both.data));
-    return self->cause->advice != NULL ? ERR_NONE : ERR_NO_MEMORY;
+    return ERR_NONE;
 }
 
 /* `means` applies to the preceding `message`, or to the whole block if there is none yet. */

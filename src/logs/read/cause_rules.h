@@ -19,6 +19,6 @@ bool cause_rules_is_block_line(struct slice line);
 
 /* Parses one line of a block.  `line` must be NUL-terminated and live as long as `file`.  On a
  * syntax error, returns ERR_USAGE, appends the reason to `message` and points *error_at at the
- * error.  May also return ERR_NO_MEMORY. */
+ * error. */
 enum err cause_rules_parse_line(struct rule_file *file, struct slice line, int line_no,
                                 const char **error_at, struct text *message);

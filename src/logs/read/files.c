@@ -22,11 +22,11 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "logs/read/input.h"
-#include "logs/read/no_memory.h"
 #include "logs/read/reader_state.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 #include "runtime/io/lines.h"
+#include "runtime/threads/memory.h"
 
 /* The start of a trace file.  A trace reaches this reader only if it is compressed or inside a
  * directory. */
@@ -90,8 +90,6 @@ static void consume(struct file_source *self, size_t bytes) {
 /* Rejects the input.  `reason` is copied, and follows the input's name in a message. */
 static enum err reject(struct log_input *input, const char *reason, struct err_info *info) {
     input->rejection_reason = pool_intern(&input->reader->pool, slice_of(reason));
-    if (input->rejection_reason == NULL)
-        return logs_no_memory(info);
     return err_describe(info, ERR_TRACE, "%s %s", text_excerpt(input->path, 300), reason);
 }
 
@@ -164,9 +162,7 @@ static enum err deliver(struct file_source *self, struct slice bytes, struct err
 
 /* Decompresses the source into its input.  A damaged archive is read as far as it goes. */
 static enum err decompress_zstd(struct file_source *self, struct err_info *info) {
-    ZSTD_DCtx *context = ZSTD_createDCtx();
-    if (context == NULL)
-        return logs_no_memory(info);
+    ZSTD_DCtx *context = memory_check(ZSTD_createDCtx());
     (void)ZSTD_DCtx_setParameter(context, ZSTD_d_windowLogMax, WINDOW_LOG2_MAX);
 
     enum err err = ERR_NONE;
@@ -180,7 +176,7 @@ static enum err decompress_zstd(struct file_source *self, struct err_info *info)
 
         if (ZSTD_isError(size_hint)) {
             if (ZSTD_getErrorCode(size_hint) == ZSTD_error_memory_allocation)
-                err = logs_no_memory(info);
+                out_of_memory();
             if (ZSTD_getErrorCode(size_hint) == ZSTD_error_frameParameter_windowTooLarge)
                 err = reject_large_window(self->input, info);
             break;
@@ -358,9 +354,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     }
 
     struct log_input *input = log_input_open(self, path);
-    char *chunks = input != NULL ? malloc(2 * (size_t)CHUNK_BYTES) : NULL;
-    if (chunks == NULL)
-        return logs_no_memory(info);
+    char *chunks = xmalloc(2 * (size_t)CHUNK_BYTES);
     if (is_file) {
         /* The mtime is used to guess missing years.  Some archives set it to 1970, so accept only
          * 2001 to 2191. */
@@ -380,9 +374,8 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
 
     if (err != ERR_NONE) {
         /* The rest of the directory is still read, so flush the buffers of a rejected input. */
-        struct err_info ignored;
-        const bool has_failed = err == ERR_TRACE && log_input_end(input, &ignored) == ERR_NO_MEMORY;
-        return has_failed ? logs_no_memory(info) : err;
+        log_input_end(input);
+        return err;
     }
 
     if (source.is_damaged && !source.has_delivered)
@@ -395,12 +388,13 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     else if (source.is_damaged)
         input->damaged_lines++;
 
-    return log_input_end(input, info);
+    log_input_end(input);
+    return ERR_NONE;
 }
 
 static enum err cannot_open(const char *path, struct err_info *info) {
     if (errno == ENOMEM)
-        return logs_no_memory(info);
+        out_of_memory();
     return err_describe(info, ERR_USAGE, "cannot open %s: %s", text_excerpt(path, 400),
                         strerror(errno));
 }
@@ -417,11 +411,8 @@ static enum err read_file(struct log_reader *self, const char *path, struct err_
 /* ---- directories ---- */
 
 /* Records that `path` is not a log, with the reason, for the report. */
-static enum err skip(struct log_reader *self, const char *path, const char *reason,
-                     struct err_info *info) {
+static enum err skip(struct log_reader *self, const char *path, const char *reason) {
     struct log_input *input = log_input_open(self, path);
-    if (input == NULL)
-        return logs_no_memory(info);
     input->rejection_reason = reason;
     input->has_ended = true;
     return ERR_NONE;
@@ -444,13 +435,13 @@ static enum err read_entry(struct log_reader *self, const char *path, struct err
     if (lstat(path, &file) == 0 && S_ISDIR(file.st_mode))
         return read_dir(self, path, info);
     if (has_extension(path, OTHER_EXTENSIONS))
-        return skip(self, path, "is not a log", info);
+        return skip(self, path, "is not a log");
     if (stat(path, &file) != 0)
         return cannot_open(path, info);
     if (S_ISDIR(file.st_mode))
-        return skip(self, path, "is a link to a directory", info);
+        return skip(self, path, "is a link to a directory");
     if (!S_ISREG(file.st_mode))
-        return skip(self, path, "is not a regular file", info);
+        return skip(self, path, "is not a regular file");
 
     /* After ERR_TRACE, the input is already marked as rejected. */
     const enum err err = read_file(self, path, info);
@@ -469,7 +460,7 @@ static enum err read_dir(struct log_reader *self, const char *path, struct err_i
     for (int i = 0; i < count; i++) {
         char *inner;
         if (err == ERR_NONE && asprintf(&inner, "%s%s%s", path, slash, entries[i]->d_name) < 0)
-            err = logs_no_memory(info);
+            out_of_memory();
         if (err == ERR_NONE) {
             err = read_entry(self, inner, info);
             free(inner);
@@ -494,7 +485,7 @@ enum err log_files_read(struct log_reader *self, const char *path, struct err_in
     /* Each file that is read or skipped adds an input.  If none did, record the directory itself.
      */
     if (err == ERR_NONE && self->inputs.count == before)
-        return skip(self, path, "is a directory without logs", info);
+        return skip(self, path, "is a directory without logs");
 
     return err;
 }

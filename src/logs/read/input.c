@@ -18,11 +18,11 @@
 #include "logs/read/line.h"
 #include "logs/read/list.h"
 #include "logs/read/matcher.h"
-#include "logs/read/no_memory.h"
 #include "logs/read/reader_state.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
+#include "runtime/threads/memory.h"
 
 /* The first FIRST_SAMPLES lines are all sampled.  After that, only lines whose number is a power of
  * two are. */
@@ -41,11 +41,11 @@ static int64_t now_us(void) {
     return (int64_t)time(NULL) * US_PER_S;
 }
 
-/* Allocates the parser's buffers and tables on first use.  Returns false if memory runs out. */
-static bool prepare(struct log_reader *self) {
+/* Allocates the parser's buffers and tables on first use. */
+static void prepare(struct log_reader *self) {
     if (self->buffers == NULL)
-        self->buffers = malloc(sizeof *self->buffers);
-    return self->buffers != NULL && matcher_compile(self->matcher);
+        self->buffers = xmalloc(sizeof *self->buffers);
+    matcher_compile(self->matcher);
 }
 
 /* ---- lines ---- */
@@ -90,7 +90,7 @@ static bool has_one_host(const struct log_input *self, const char *part) {
 }
 
 /* Finds or adds the line's origin, the process that wrote it.  A line without timestamp and host
- * has the origin of the previous line.  Returns NULL if memory runs out. */
+ * has the origin of the previous line. */
 static struct origin *find_or_add_origin(struct log_input *self, const struct log_line *line) {
     struct slice part = line->file_label.length > 0 ? line->file_label : slice_of(self->tail_file);
     struct slice source = line->source;
@@ -129,31 +129,27 @@ static struct origin *find_or_add_origin(struct log_input *self, const struct lo
         .source_length = source.length,
         .date_state.modified_us = self->modified_us != 0 ? self->modified_us : now_us(),
     };
-    if (origin.file_label == NULL || origin.source == NULL || !list_add(&self->origins, origin))
-        return NULL;
-
+    list_add(&self->origins, origin);
     self->reader->origin_count++;
     return &self->origins.data[count];
 }
 
-/* Fills self->matches for `line`.  Returns false if memory runs out. */
-static bool match_line(struct log_reader *self, const struct log_line *line) {
+/* Fills self->matches for `line`. */
+static void match_line(struct log_reader *self, const struct log_line *line) {
     self->matches.count = 0;
     self->matched_text.count = 0;
     matcher_begin(self->matcher, line->text);
     for (const struct slice *part; (part = matcher_next(self->matcher)) != NULL;) {
         struct fact fact = { .occurrences = 1 };
-        if (!matcher_fill_fact(self->matcher, &self->pool, &fact) ||
-            !list_add(&self->matches, fact) || !list_add(&self->matched_text, *part))
-            return false;
+        matcher_fill_fact(self->matcher, &self->pool, &fact);
+        list_add(&self->matches, fact);
+        list_add(&self->matched_text, *part);
     }
-
-    return !matcher_is_out_of_memory(self->matcher);
 }
 
 /* Passes the matches of a line to `builder`.  A {me} captured by one match is copied to the other
- * matches of the same system.  Returns false if memory runs out. */
-static bool store_matches(struct log_input *self, const struct log_line *line, bool has_time,
+ * matches of the same system. */
+static void store_matches(struct log_input *self, const struct log_line *line, bool has_time,
                           struct builder *builder) {
     struct log_reader *reader = self->reader;
     const size_t count_before = builder->facts.count;
@@ -169,30 +165,24 @@ static bool store_matches(struct log_input *self, const struct log_line *line, b
         fact.line = (struct log_quote){ .line_no = self->line_no, .text = text };
         fact.has_time = has_time;
         fact.position = (int64_t)self->lines;
-        if (!builder_add_fact(builder, fact, &reader->pool))
-            return false;
+        builder_add_fact(builder, fact, &reader->pool);
     }
 
     reader->fact_count += builder->facts.count - count_before;
-    return true;
 }
 
 /* Resolves the time of a parsed line, matches it against the rules, and passes it to its origin's
- * builder.  May set line->rest.  Returns false if memory runs out. */
-static bool process_line(struct log_input *self, struct log_line *line) {
+ * builder.  May set line->rest. */
+static void process_line(struct log_input *self, struct log_line *line) {
     struct log_reader *reader = self->reader;
     /* A header from tail names the file of the following lines.  Headers and tool markers are not
-     * log lines.  `tail_file` is NULL only if memory ran out. */
+     * log lines. */
     if (line->kind == LINE_TAIL_HEADER)
         self->tail_file = pool_intern(&reader->pool, line->file_label);
-    if (line->kind != LINE_MESSAGE)
-        return self->tail_file != NULL;
-    if (carry_lone_timestamp(self, line))
-        return true;
+    if (line->kind != LINE_MESSAGE || carry_lone_timestamp(self, line))
+        return;
 
     struct origin *origin = find_or_add_origin(self, line);
-    if (origin == NULL)
-        return false;
 
     /* This line may reveal a year or a zone; all earlier lines must then move by shift_us. */
     struct span at;
@@ -217,12 +207,10 @@ static bool process_line(struct log_input *self, struct log_line *line) {
         const struct sample sample = { pool_intern(&reader->pool, line->text),
                                        (timestamp->month * 31 + timestamp->day) * US_PER_DAY +
                                            timestamp->time_of_day_us };
-        if (sample.text == NULL || !list_add(&self->samples, sample))
-            return false;
+        list_add(&self->samples, sample);
     }
 
-    if (!match_line(reader, line))
-        return false;
+    match_line(reader, line);
 
     /* Another line may start in the middle of this one, and the match may belong to that line. */
     const char *splice = reader->matches.count > 0 ? line_find_embedded(line) : NULL;
@@ -238,12 +226,12 @@ static bool process_line(struct log_input *self, struct log_line *line) {
         builder_add_timestamp(&origin->builder, at, self->line_no,
                               line->plain.length > 0 ? line->plain : line->text);
 
-    return store_matches(self, line, has_timestamp, &origin->builder);
+    store_matches(self, line, has_timestamp, &origin->builder);
 }
 
 /* Parses a row, which may hold several log lines.  After a power loss, NULs replace lost data and
- * separate lines.  Returns false if memory runs out. */
-static bool parse_row(struct log_input *self, struct slice row, bool is_truncated) {
+ * separate lines. */
+static void parse_row(struct log_input *self, struct slice row, bool is_truncated) {
     const char *at = row.data, *end = row.data + row.length;
     while (at < end) {
         const char *nul = self->has_nul ? memchr(at, '\0', (size_t)(end - at)) : NULL;
@@ -265,15 +253,12 @@ static bool parse_row(struct log_input *self, struct slice row, bool is_truncate
             line_parse(self->reader->buffers, matcher_writer_keys(self->reader->matcher), line.rest,
                        &line);
             line.is_damaged |= truncated || (count == LINES_PER_ROW_MAX && line.rest.length > 0);
-            if (!process_line(self, &line))
-                return false;
+            process_line(self, &line);
         }
 
         while (at < end && *at == '\0')
             at++;
     }
-
-    return true;
 }
 
 /* ---- lines that a container runtime has split ------------------------------------------------ */
@@ -333,34 +318,34 @@ static bool is_docker_fragment(const struct log_input *self, struct slice row,
     return true;
 }
 
-/* Parses the fragments collected so far as one row, under the line number of the first.  Returns
- * false if memory runs out. */
-static bool process_joined(struct log_input *self, struct split_line *line, bool is_truncated) {
+/* Parses the fragments collected so far as one row, under the line number of the first. */
+static void process_joined(struct log_input *self, struct split_line *line, bool is_truncated) {
     if (line->bytes.count == 0)
-        return true;
+        return;
 
     const uint64_t line_no = self->line_no;
     self->line_no = line->line_no;
-    const bool ok =
-        parse_row(self, (struct slice){ line->bytes.data, line->bytes.count }, is_truncated);
+    parse_row(self, (struct slice){ line->bytes.data, line->bytes.count }, is_truncated);
     self->line_no = line_no;
     line->bytes.count = 0;
-    return ok;
 }
 
 /* Parses a row, or collects it if it is a fragment of a line that a container runtime has split.
- * The joined row has the prefix of the first fragment and the suffix of the last.  Returns false if
- * memory runs out. */
-static bool process_row(struct log_input *self, struct slice row, bool is_truncated) {
+ * The joined row has the prefix of the first fragment and the suffix of the last. */
+static void process_row(struct log_input *self, struct slice row, bool is_truncated) {
     struct fragment fragment;
     self->line_no++;
-    if (!is_cri_fragment(row, &fragment) && !is_docker_fragment(self, row, &fragment))
-        return parse_row(self, row, is_truncated);
+    if (!is_cri_fragment(row, &fragment) && !is_docker_fragment(self, row, &fragment)) {
+        parse_row(self, row, is_truncated);
+        return;
+    }
 
     struct split_line *line = &self->split[fragment.is_stderr];
     const bool is_first = line->bytes.count == 0;
-    if (is_first && fragment.is_last)
-        return parse_row(self, row, is_truncated);
+    if (is_first && fragment.is_last) {
+        parse_row(self, row, is_truncated);
+        return;
+    }
     if (is_first)
         line->line_no = self->line_no;
 
@@ -368,39 +353,36 @@ static bool process_row(struct log_input *self, struct slice row, bool is_trunca
      * One byte beyond LOG_LINE_BYTES lets parse_row() detect an overlong line. */
     const struct slice ending = fragment.is_last ? row : fragment.text;
     for (const char *at = is_first ? row.data : fragment.text.data;
-         at < ending.data + ending.length && line->bytes.count <= LOG_LINE_BYTES; at++) {
-        if (!list_add(&line->bytes, *at))
-            return false;
-    }
+         at < ending.data + ending.length && line->bytes.count <= LOG_LINE_BYTES; at++)
+        list_add(&line->bytes, *at);
 
-    return !fragment.is_last || process_joined(self, line, is_truncated);
+    if (fragment.is_last)
+        process_joined(self, line, is_truncated);
 }
 
 /* ---- bytes ----------------------------------------------------------------------------------- */
 
 /* Buffers the bytes of a row whose line break has not arrived yet, up to LOG_LINE_BYTES.  Runs
- * of NULs are collapsed.  Returns false if memory runs out. */
-static bool buffer_partial(struct log_input *self, const char *at, const char *end) {
+ * of NULs are collapsed. */
+static void buffer_partial(struct log_input *self, const char *at, const char *end) {
     for (; at < end && !self->partial_is_truncated; at++) {
         const size_t count = self->partial.count;
         if (*at == '\0' && (count == 0 || self->partial.data[count - 1] == '\0'))
             continue;
         if (count == LOG_LINE_BYTES)
             self->partial_is_truncated = true;
-        else if (!list_add(&self->partial, *at))
-            return false;
+        else
+            list_add(&self->partial, *at);
     }
-
-    return true;
 }
 
-static bool process_partial(struct log_input *self) {
+static void process_partial(struct log_input *self) {
     const struct slice row = { self->partial.count > 0 ? self->partial.data : "",
                                self->partial.count };
     const bool is_truncated = self->partial_is_truncated;
     self->partial.count = 0;
     self->partial_is_truncated = false;
-    return process_row(self, row, is_truncated);
+    process_row(self, row, is_truncated);
 }
 
 /* Limits the tables that grow with the number of distinct lines, which even a small archive can
@@ -436,66 +418,55 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
     self->has_escape = self->has_escape || memchr(bytes, '\x1b', length) != NULL;
 
     const char *at = bytes, *end = bytes + length;
-    bool ok = prepare(self->reader);
-    while (ok) {
-        const char *next = memchr(at, '\n', (size_t)(end - at));
-        if (next == NULL)
-            break;
-
-        if (self->partial.count == 0)
-            ok = process_row(self, slice_between(at, next), false);
-        else
-            ok = buffer_partial(self, at, next) && process_partial(self);
-        at = next + 1;
+    prepare(self->reader);
+    for (const char *next; (next = memchr(at, '\n', (size_t)(end - at))) != NULL; at = next + 1) {
+        if (self->partial.count == 0) {
+            process_row(self, slice_between(at, next), false);
+        } else {
+            buffer_partial(self, at, next);
+            process_partial(self);
+        }
     }
 
-    return ok && buffer_partial(self, at, end) ? check_limits(self, info) : logs_no_memory(info);
+    buffer_partial(self, at, end);
+    return check_limits(self, info);
 }
 
-enum err log_input_end(struct log_input *self, struct err_info *info) {
-    bool ok = self->partial.count == 0 || process_partial(self);
+void log_input_end(struct log_input *self) {
+    if (self->partial.count > 0)
+        process_partial(self);
     /* A split line whose last fragment never arrived counts as truncated. */
-    ok = ok && process_joined(self, &self->split[0], true) &&
-         process_joined(self, &self->split[1], true);
+    process_joined(self, &self->split[0], true);
+    process_joined(self, &self->split[1], true);
     self->has_ended = true;
     list_free(&self->partial);
     list_free(&self->split[0].bytes);
     list_free(&self->split[1].bytes);
-
-    return ok ? ERR_NONE : logs_no_memory(info);
 }
 
 /* ---- opening ---- */
 
 struct log_input *log_input_open(struct log_reader *self, const char *path) {
-    struct log_input *input = calloc(1, sizeof *input);
-    if (input == NULL)
-        return NULL;
-
+    struct log_input *input = xcalloc(1, sizeof *input);
     input->reader = self;
     input->path = pool_intern(&self->pool, slice_of(path));
     input->tail_file = "";
-    if (input->path != NULL && list_add(&self->inputs, input))
-        return input;
-
-    free(input);
-    return NULL;
+    list_add(&self->inputs, input);
+    return input;
 }
 
 /* ---- explain --line ---- */
 
-enum err log_input_explain(struct log_reader *self, const char *line, struct parsed_line_info *out,
-                           struct err_info *info) {
+void log_input_explain(struct log_reader *self, const char *line, struct parsed_line_info *out) {
     *out = (struct parsed_line_info){ .source = "", .text = "" };
-    if (!prepare(self))
-        return logs_no_memory(info);
+    prepare(self);
 
     const size_t length = strcspn(line, "\n");
     const struct slice loaded =
         line_load(self->buffers,
                   (struct slice){ line, length < LOG_LINE_BYTES ? length : LOG_LINE_BYTES }, true);
     if (loaded.length == 0)
-        return ERR_NONE;
+        return;
 
     struct log_line read;
     line_parse(self->buffers, matcher_writer_keys(self->matcher), loaded, &read);
@@ -512,13 +483,8 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct par
     out->utc_offset_s = dates.utc_offset_s;
     out->source = pool_intern(&self->pool, read.source.length > 0 ? read.source : read.file_label);
     out->text = read.text.data;
-    if (out->source == NULL)
-        return logs_no_memory(info);
 
-    if (!match_line(self, &read))
-        return logs_no_memory(info);
-
+    match_line(self, &read);
     out->facts = self->matches.data;
     out->fact_count = self->matches.count;
-    return ERR_NONE;
 }

@@ -10,16 +10,16 @@
 struct log_input;
 struct log_reader;
 
-/* Adds an input, which the reader owns.  `path` is copied.  Returns NULL if memory runs out. */
+/* Adds an input, which the reader owns.  `path` is copied. */
 struct log_input *log_input_open(struct log_reader *self, const char *path);
 
 /* Feeds the next uncompressed bytes, in chunks of any size.  A line is parsed once it is complete.
- * Returns ERR_BUDGET if the logs would need too much memory, or ERR_NO_MEMORY. */
+ * Returns ERR_BUDGET if the logs would need too much memory. */
 enum err log_input_feed(struct log_input *self, const char *bytes, size_t length,
                         struct err_info *info);
 
 /* Ends the input, parsing any unfinished last line. */
-enum err log_input_end(struct log_input *self, struct err_info *info);
+void log_input_end(struct log_input *self);
 
 /* The parse result of one line, for `explain --line`. */
 struct parsed_line_info {
@@ -35,7 +35,5 @@ struct parsed_line_info {
     size_t fact_count;
 };
 
-/* Parses and matches `line` without adding it to the reader's facts.  Fails only with
- * ERR_NO_MEMORY. */
-enum err log_input_explain(struct log_reader *self, const char *line, struct parsed_line_info *out,
-                           struct err_info *info);
+/* Parses and matches `line` without adding it to the reader's facts. */
+void log_input_explain(struct log_reader *self, const char *line, struct parsed_line_info *out);

@@ -4,22 +4,20 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "runtime/threads/memory.h"
+
 enum { FIRST_BYTES = 1024 };
 
-bool list_reserve(void *pointer, size_t *capacity, size_t item_bytes, size_t min_count) {
+void list_reserve(void *pointer, size_t *capacity, size_t item_bytes, size_t min_count) {
     size_t new_capacity = *capacity == 0 ? FIRST_BYTES / item_bytes + 1 : 2 * *capacity;
     while (new_capacity < min_count)
         new_capacity *= 2;
 
     void *old_data;
     memcpy(&old_data, pointer, sizeof old_data);
-    void *data = realloc(old_data, new_capacity * item_bytes);
-    if (data == NULL)
-        return false;
-
+    void *data = xrealloc(old_data, new_capacity * item_bytes);
     memcpy(pointer, &data, sizeof data);
     *capacity = new_capacity;
-    return true;
 }
 
 void list_sort_items(void *items, size_t count, size_t item_bytes,

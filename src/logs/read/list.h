@@ -20,15 +20,15 @@
 /* NOLINTEND(bugprone-macro-parentheses) */
 
 /* NOLINTBEGIN(bugprone-sizeof-expression): a row may be a pointer */
-/* Reserves space for `more` elements.  Returns false, leaving the list unchanged, if memory runs
- * out. */
+/* Reserves space for `more` elements. */
 #define list_grow(list, more)                                                                      \
-    ((list)->count + (more) <= (list)->capacity ||                                                 \
-     list_reserve(&(list)->data, &(list)->capacity, sizeof *(list)->data, (list)->count + (more)))
+    ((list)->count + (more) <= (list)->capacity                                                    \
+         ? (void)0                                                                                 \
+         : list_reserve(&(list)->data, &(list)->capacity, sizeof *(list)->data,                    \
+                        (list)->count + (more)))
 
-/* Appends an element.  Returns false if memory runs out. */
 #define list_add(list, ...)                                                                        \
-    (list_grow(list, 1) ? ((list)->data[(list)->count++] = __VA_ARGS__, true) : false)
+    (list_grow(list, 1), (void)((list)->data[(list)->count++] = __VA_ARGS__))
 
 /* Sorts the list with qsort(), unless it is already sorted. */
 #define list_sort(list, order)                                                                     \
@@ -41,7 +41,7 @@
 /* Implements list_grow(): doubles the capacity until it is at least `min_count`.  `pointer` is the
  * address of the list's `data`, which may point to any type and is therefore accessed with
  * memcpy(). */
-bool list_reserve(void *pointer, size_t *capacity, size_t item_bytes, size_t min_count);
+void list_reserve(void *pointer, size_t *capacity, size_t item_bytes, size_t min_count);
 
 void list_sort_items(void *items, size_t count, size_t item_bytes,
                      int (*comparator)(const void *, const void *));

@@ -7,18 +7,16 @@
 #include "core/base/error.h"
 #include "logs/read/log_reader.h"
 #include "logs/read/log_rules.h"
-#include "logs/read/no_memory.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/lines.h"
+#include "runtime/threads/memory.h"
 
 /* Adds a user-supplied rule file.  ERR_USAGE: it is unreadable or invalid. */
 static enum err add_rules_file(struct log_reader *reader, const char *path, struct err_info *info) {
     struct lines lines;
-    char *text = malloc(RULES_BYTES_MAX);
+    char *text = xmalloc(RULES_BYTES_MAX);
     size_t length = 0;
     enum err err = lines_open(&lines, path, RULES_BYTES_MAX, info);
-    if (text == NULL)
-        err = logs_no_memory(info);
 
     for (size_t bytes = 1; err == ERR_NONE && bytes > 0; length += bytes) {
         const char *line;
@@ -40,8 +38,6 @@ static enum err add_rules_file(struct log_reader *reader, const char *path, stru
 enum err logs_load(struct log_reader **out, const char *rule_paths, struct err_info *info) {
     struct log_reader *reader = log_reader_open();
     *out = NULL;
-    if (reader == NULL)
-        return logs_no_memory(info);
 
     enum err err = ERR_NONE;
     for (int i = 0; err == ERR_NONE && i < log_rule_count; i++) {
@@ -51,10 +47,8 @@ enum err logs_load(struct log_reader **out, const char *rule_paths, struct err_i
 
     while (err == ERR_NONE && rule_paths != NULL && *rule_paths != '\0') {
         const size_t length = strcspn(rule_paths, ",");
-        char *path = strndup(rule_paths, length);
-        if (path == NULL)
-            err = logs_no_memory(info);
-        else if (length > 0)
+        char *path = xstrndup(rule_paths, length);
+        if (length > 0)
             err = add_rules_file(reader, path, info);
         free(path);
         rule_paths += length + (rule_paths[length] == ',');

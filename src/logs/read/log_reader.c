@@ -20,6 +20,7 @@
 #include "logs/read/slice.h"
 #include "logs/read/stems.h"
 #include "logs/read/string_pool.h"
+#include "runtime/threads/memory.h"
 
 /* Two logs cover the same days if they end within this time of each other. */
 #define SAME_DAYS_US (31 * US_PER_DAY)
@@ -27,14 +28,9 @@
 /* ---- the reader ------------------------------------------------------------------------------ */
 
 struct log_reader *log_reader_open(void) {
-    struct log_reader *self = calloc(1, sizeof *self);
-    if (self != NULL)
-        self->matcher = matcher_open();
-    if (self != NULL && self->matcher != NULL)
-        return self;
-
-    free(self);
-    return NULL;
+    struct log_reader *self = xcalloc(1, sizeof *self);
+    self->matcher = matcher_open();
+    return self;
 }
 
 enum err log_reader_add_rules(struct log_reader *self, const char *path, const char *text,
@@ -104,21 +100,13 @@ enum err log_reader_check_has_logs(const struct log_reader *self, struct err_inf
 
 /* ---- names ----------------------------------------------------------------------------------- */
 
-/* Replaces each path by its stem (see stems.h).  Returns false if memory runs out. */
-static bool replace_with_stems(struct log_reader *self, const char **paths, size_t count) {
-    /* Add one, because malloc(0) may return NULL. */
-    struct slice *stems = malloc((count + 1) * sizeof *stems);
-    bool ok = stems != NULL;
-    if (ok)
-        stems_find(paths, count, stems);
-
-    for (size_t i = 0; ok && i < count; i++) {
+/* Replaces each path by its stem (see stems.h). */
+static void replace_with_stems(struct log_reader *self, const char **paths, size_t count) {
+    struct slice *stems = xmalloc(count * sizeof *stems);
+    stems_find(paths, count, stems);
+    for (size_t i = 0; i < count; i++)
         paths[i] = pool_intern(&self->pool, stems[i]);
-        ok = paths[i] != NULL;
-    }
-
     free(stems);
-    return ok;
 }
 
 static bool has_content(const struct origin *origin) {
@@ -142,21 +130,18 @@ static bool is_named_by_file(const struct log_input *input, const struct origin 
 }
 
 /* Returns the name of each origin of `input`: the host or container in its lines, or else the file
- * named by grep or tail.  The caller frees the array.  Returns NULL if memory runs out. */
+ * named by grep or tail.  The caller frees the array. */
 static const char **make_sources(struct log_reader *self, const struct log_input *input) {
     const struct origin *origins = input->origins.data;
-    const char **names = malloc((input->origins.count + 1) * sizeof *names);
+    const char **names = xmalloc(input->origins.count * sizeof *names);
     size_t parts = 0;
 
-    for (size_t i = 0; names != NULL && i < input->origins.count; i++) {
+    for (size_t i = 0; i < input->origins.count; i++) {
         if (has_content(&origins[i]) && *origins[i].file_label != '\0')
             names[parts++] = origins[i].file_label;
     }
 
-    if (names == NULL || !replace_with_stems(self, names, parts)) {
-        free(names);
-        return NULL;
-    }
+    replace_with_stems(self, names, parts);
 
     /* The stems are packed at the front of `names`.  Going backwards moves each to its origin's
      * place without overwriting one that is still needed. */
@@ -287,12 +272,12 @@ static enum line_order line_order_of(const struct log_input *input) {
     return back > 1 && back > forward ? NEWEST_FIRST : OLDEST_FIRST;
 }
 
-/* Adds an origin's lines to the result, if it has content.  Returns false if memory runs out. */
-static bool add_log(struct log_reader *self, const struct log_input *input, struct origin *origin,
+/* Adds an origin's lines to the result, if it has content. */
+static void add_log(struct log_reader *self, const struct log_input *input, struct origin *origin,
                     struct log log) {
     struct builder *lines = &origin->builder;
     if (!has_content(origin))
-        return true;
+        return;
 
     builder_shift_times(lines, year_correction_us(self, &origin->date_state));
     const struct date_state *dates = &origin->date_state;
@@ -324,17 +309,14 @@ static bool add_log(struct log_reader *self, const struct log_input *input, stru
         log.utc_offset_s = sibling->local_utc_offset_s;
 
     builder_finish(lines, line_order_of(input), &log);
-    return list_add(&self->logs, log);
+    list_add(&self->logs, log);
 }
 
 /* Returns an array with the stem of each input, or NULL for one that is not a log.  The caller
- * frees it.  Returns NULL if memory runs out. */
+ * frees it. */
 static const char **make_stems(struct log_reader *self) {
     const size_t inputs = self->inputs.count;
-    const char **stems = calloc(2 * inputs + 1, sizeof *stems);
-    if (stems == NULL)
-        return NULL;
-
+    const char **stems = xcalloc(2 * inputs, sizeof *stems);
     const char **found = stems + inputs; /* the second half is scratch space */
     size_t count = 0;
 
@@ -344,11 +326,7 @@ static const char **make_stems(struct log_reader *self) {
             found[count++] = input->path;
     }
 
-    if (!replace_with_stems(self, found, count)) {
-        free(stems);
-        return NULL;
-    }
-
+    replace_with_stems(self, found, count);
     for (size_t i = 0; i < inputs; i++) {
         const struct log_input *input = self->inputs.data[i];
         if (rejection_reason(input) == NULL)
@@ -363,14 +341,13 @@ const struct facts *log_reader_finish(struct log_reader *self) {
     matcher_free_tables(self->matcher);
     order_rotated_files(self);
     const char **stems = make_stems(self);
-    bool ok = stems != NULL;
 
-    for (size_t i = 0; ok && i < self->inputs.count; i++) {
+    for (size_t i = 0; i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.data[i];
         if (stems[i] == NULL) {
             if (self->skipped_paths.count == 0)
                 self->facts.skip_reason = rejection_reason(input);
-            ok = list_add(&self->skipped_paths, input->path);
+            list_add(&self->skipped_paths, input->path);
         }
         if (stems[i] == NULL || is_duplicate(self, stems, i))
             continue;
@@ -378,9 +355,8 @@ const struct facts *log_reader_finish(struct log_reader *self) {
         const char *previous = i > 0 ? self->inputs.data[i - 1]->path : input->path;
         const bool follows_gap = stems_has_rotation_gap(previous, input->path);
         const char **sources = make_sources(self, input);
-        ok = sources != NULL;
 
-        for (size_t a = 0; ok && a < input->origins.count; a++) {
+        for (size_t a = 0; a < input->origins.count; a++) {
             const struct log log = {
                 .path = input->path,
                 .stem = stems[i],
@@ -388,7 +364,7 @@ const struct facts *log_reader_finish(struct log_reader *self) {
                 .file = (uint32_t)i,
                 .follows_gap = follows_gap,
             };
-            ok = add_log(self, input, &input->origins.data[a], log);
+            add_log(self, input, &input->origins.data[a], log);
         }
 
         free(sources);
@@ -406,5 +382,5 @@ const struct facts *log_reader_finish(struct log_reader *self) {
     self->facts.log_count = self->logs.count;
     self->facts.skipped_paths = self->skipped_paths.data;
     self->facts.skipped_count = self->skipped_paths.count;
-    return ok ? &self->facts : NULL;
+    return &self->facts;
 }

@@ -11,7 +11,6 @@
 #include "core/base/text.h"
 #include "logs/read/cause_rules.h"
 #include "logs/read/list.h"
-#include "logs/read/no_memory.h"
 #include "logs/read/pattern.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
@@ -259,7 +258,8 @@ static enum err read_line(struct rule_file *self, struct slice line, int number,
     if (!read_rule(tokens, line, &rule))
         return ERR_USAGE;
 
-    return list_add(&self->rules, rule) ? ERR_NONE : ERR_NO_MEMORY;
+    list_add(&self->rules, rule);
+    return ERR_NONE;
 }
 
 enum err rules_parse(struct rule_file *self, struct slice path, struct slice text,
@@ -267,8 +267,6 @@ enum err rules_parse(struct rule_file *self, struct slice path, struct slice tex
     /* The rules and patterns point into this copy of the text, which is cut into lines in place. */
     const char *name = pool_copy(&self->pool, path);
     char *at = pool_copy(&self->pool, text);
-    if (name == NULL || at == NULL)
-        return logs_no_memory(info);
 
     struct log_system *system = &self->system;
     *system = (struct log_system){ .path = name, .sentinel_word = "sentinel", .term_word = "term" };
@@ -277,8 +275,6 @@ enum err rules_parse(struct rule_file *self, struct slice path, struct slice tex
     const char *dot = strrchr(base, '.');
     const bool has_suffix = dot != NULL && dot > base && text_equal(dot, ".logs");
     system->name = pool_copy(&self->pool, has_suffix ? slice_between(base, dot) : slice_of(base));
-    if (system->name == NULL)
-        return logs_no_memory(info);
     text_copy(system->title, sizeof system->title, system->name);
 
     char *end = at + text.length;
@@ -294,8 +290,6 @@ enum err rules_parse(struct rule_file *self, struct slice path, struct slice tex
         *last = '\0';
         struct reader tokens;
         const enum err err = read_line(self, slice_between(at, last), number, &tokens);
-        if (err == ERR_NO_MEMORY)
-            return logs_no_memory(info);
         if (err != ERR_NONE)
             return err_describe(info, err, "%s:%d:%u: %s", name, number,
                                 (unsigned)tokens.error.column, tokens.error.message);

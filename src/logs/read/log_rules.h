@@ -191,12 +191,12 @@ struct rule_file {
 };
 
 /* Parses `text` into a zeroed `self`.  `path` and `text` are copied.  On a syntax error, returns
- * ERR_USAGE with the message "PATH:LINE:COLUMN: reason".  May also return ERR_NO_MEMORY.  Free
+ * ERR_USAGE with the message "PATH:LINE:COLUMN: reason".  Free
  * `self` even after an error. */
 enum err rules_parse(struct rule_file *self, struct slice path, struct slice text,
                      struct err_info *info);
 
-/* Frees `self`, which came from calloc(), and all that it owns.  NULL is allowed. */
+/* Frees `self`, which came from xcalloc(), and all that it owns.  NULL is allowed. */
 void rules_free(struct rule_file *self);
 
 /* Returns true if `system` is in a name list such as `relies_on`. */

@@ -14,12 +14,12 @@
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
 #include "logs/read/log_rules.h"
-#include "logs/read/no_memory.h"
 #include "logs/read/pattern.h"
 #include "logs/read/prefilter.h"
 #include "logs/read/regex.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
+#include "runtime/threads/memory.h"
 
 enum { SAME_MAX = 16 }; /* how often a `same` rule may match in one line */
 
@@ -48,7 +48,6 @@ struct matcher {
     LIST(struct matcher_rules) sets;
     size_t rule_count; /* total of all sets */
     char writer_keys[1024];
-    bool out_of_memory;
     struct match_tables *tables; /* NULL until compiled */
     /* ---- current line ---- */
     struct slice line;
@@ -62,7 +61,7 @@ struct matcher {
 };
 
 struct matcher *matcher_open(void) {
-    return calloc(1, sizeof(struct matcher));
+    return xcalloc(1, sizeof(struct matcher));
 }
 
 void matcher_free_tables(struct matcher *self) {
@@ -107,8 +106,6 @@ static enum err add_set(struct matcher *self, struct rule_file *file, struct err
     if (used + strlen(file->system.writer_keys) >= sizeof self->writer_keys)
         return err_describe(info, ERR_USAGE,
                             "too many keys in the `= writer in` settings of the rule files");
-    if (!list_grow(&self->sets, 1))
-        return logs_no_memory(info);
 
     for (size_t i = 0; i < self->sets.count; i++) {
         struct matcher_rules *earlier = &self->sets.data[i];
@@ -117,7 +114,7 @@ static enum err add_set(struct matcher *self, struct rule_file *file, struct err
 
     text_copy(self->writer_keys + used, sizeof self->writer_keys - used, file->system.writer_keys);
     self->rule_count = rule_count;
-    self->sets.data[self->sets.count++] = (struct matcher_rules){ .file = file };
+    list_add(&self->sets, (struct matcher_rules){ .file = file });
     return ERR_NONE;
 }
 
@@ -125,10 +122,7 @@ enum err matcher_add_rules(struct matcher *self, const char *path, struct slice 
                            struct err_info *info) {
     REQUIRE(self->tables == NULL);
 
-    struct rule_file *file = calloc(1, sizeof *file);
-    if (file == NULL)
-        return logs_no_memory(info);
-
+    struct rule_file *file = xcalloc(1, sizeof *file);
     enum err err = rules_parse(file, slice_of(path), text, info);
     if (err == ERR_NONE)
         err = add_set(self, file, info);
@@ -156,8 +150,8 @@ static enum exclusive_group exclusive_group_of(const struct log_rule *rule) {
     return rule->cause != NULL ? EXCLUSIVE_CAUSES : EXCLUSIVE_MEANINGS;
 }
 
-/* Appends a rule to the list, which has space for it.  Returns false if memory runs out. */
-static bool add_rule_entry(struct match_tables *tables, const struct log_rule *rule, uint16_t set) {
+/* Appends a rule to the list, which has space for it. */
+static void add_rule_entry(struct match_tables *tables, const struct log_rule *rule, uint16_t set) {
     const uint16_t number = tables->rule_count++;
     struct rule_entry *entry = &tables->rules[number];
     *entry = (struct rule_entry){
@@ -171,47 +165,30 @@ static bool add_rule_entry(struct match_tables *tables, const struct log_rule *r
 
     struct slice literals[CHOICES_MAX];
     const int count = pattern_required_literals(&pattern, literals);
-    for (int i = 0; i < count; i++) {
-        if (!prefilter_add(&tables->prefilter, literals[i], number))
-            return false;
-    }
-
-    return true;
+    for (int i = 0; i < count; i++)
+        prefilter_add(&tables->prefilter, literals[i], number);
 }
 
-static bool add_set_entries(struct matcher *self, uint16_t set) {
-    LIST_EACH (const struct log_rule, rule, &self->sets.data[set].file->rules) {
-        if (!add_rule_entry(self->tables, rule, set))
-            return false;
-    }
-
-    return true;
-}
-
-static bool fill_tables(struct matcher *self) {
-    /* Add one, because malloc(0) may return NULL. */
-    self->tables->rules = malloc((self->rule_count + 1) * sizeof *self->tables->rules);
-    bool ok = self->tables->rules != NULL;
-    for (size_t i = 0; ok && i < self->sets.count; i++)
-        ok = self->sets.data[i].is_replaced || add_set_entries(self, (uint16_t)i);
-
-    return ok && prefilter_prepare(&self->tables->prefilter, self->rule_count);
-}
-
-bool matcher_compile(struct matcher *self) {
+void matcher_compile(struct matcher *self) {
     if (self->tables != NULL)
-        return true;
+        return;
 
-    self->tables = calloc(1, sizeof *self->tables);
-    if (self->tables != NULL && !fill_tables(self))
-        matcher_free_tables(self);
+    self->tables = xcalloc(1, sizeof *self->tables);
+    self->tables->rules = xmalloc(self->rule_count * sizeof *self->tables->rules);
+    for (size_t i = 0; i < self->sets.count; i++) {
+        if (self->sets.data[i].is_replaced)
+            continue;
 
-    return self->tables != NULL;
+        LIST_EACH (const struct log_rule, rule, &self->sets.data[i].file->rules)
+            add_rule_entry(self->tables, rule, (uint16_t)i);
+    }
+
+    prefilter_prepare(&self->tables->prefilter, self->rule_count);
 }
 
 /* ---- matching -------------------------------------------------------------------------------- */
 
-/* Returns true and sets self->match if the rule matches `text`.  May set `out_of_memory`. */
+/* Returns true and sets self->match if the rule matches `text`. */
 static bool find_match(struct matcher *self, struct rule_entry *entry, struct slice text) {
     if (entry->regex == NULL) {
         struct pattern pattern;
@@ -219,10 +196,7 @@ static bool find_match(struct matcher *self, struct rule_entry *entry, struct sl
         entry->regex = regex_compile(&pattern);
     }
 
-    const enum regex_result result =
-        entry->regex != NULL ? regex_find(entry->regex, text, &self->match) : REGEX_NO_MEMORY;
-    self->out_of_memory |= result == REGEX_NO_MEMORY;
-    return result == REGEX_FOUND;
+    return regex_find(entry->regex, text, &self->match);
 }
 
 /* Returns false if an earlier rule of the same system and group has matched this line. */
@@ -230,10 +204,6 @@ static bool can_still_match(const struct matcher *self, const struct rule_entry 
     /* The rules come in ascending order, so those of one system are adjacent. */
     return entry->exclusive_group == NOT_EXCLUSIVE ||
            self->last_matched_set[entry->exclusive_group] != entry->set;
-}
-
-bool matcher_is_out_of_memory(const struct matcher *self) {
-    return self->out_of_memory;
 }
 
 void matcher_begin(struct matcher *self, struct slice line) {
@@ -282,7 +252,7 @@ const struct slice *matcher_next(struct matcher *self) {
     return NULL;
 }
 
-static bool intern_names(const struct match *match, struct pool *pool, struct fact_names *out) {
+static void intern_names(const struct match *match, struct pool *pool, struct fact_names *out) {
     /* A field that is not in the pattern is empty, and is interned as "". */
     const struct slice *field = match->field;
     *out = (struct fact_names){
@@ -307,12 +277,9 @@ static bool intern_names(const struct match *match, struct pool *pool, struct fa
         *name =
             pool_intern(pool, (struct slice){ both, ip.length + (port.length > 0) + port.length });
     }
-
-    return out->me != NULL && out->who != NULL && out->as != NULL && out->group != NULL &&
-           out->key != NULL;
 }
 
-bool matcher_fill_fact(const struct matcher *self, struct pool *pool, struct fact *out) {
+void matcher_fill_fact(const struct matcher *self, struct pool *pool, struct fact *out) {
     out->rule = self->matched->rule;
     out->duration_us = self->duration_us;
 
@@ -320,7 +287,7 @@ bool matcher_fill_fact(const struct matcher *self, struct pool *pool, struct fac
     out->term = pattern_captured_number(match, PATTERN_TERM,
                                         pattern_captured_number(match, PATTERN_HEX, FACT_NO_TERM));
     out->count = pattern_captured_number(match, PATTERN_COUNT, 0);
-    return intern_names(match, pool, &out->names);
+    intern_names(match, pool, &out->names);
 }
 
 bool matcher_has_system(const struct matcher *self, const char *system) {

@@ -10,15 +10,14 @@
 
 struct matcher;
 
-/* Returns a matcher without rules, or NULL if memory runs out. */
+/* Returns a matcher without rules. */
 struct matcher *matcher_open(void);
 
 /* NULL is allowed. */
 void matcher_close(struct matcher *self);
 
-/* Builds the matching tables.  Call before matching.  No rules can be added afterwards.  Returns
- * false if memory runs out. */
-bool matcher_compile(struct matcher *self);
+/* Builds the matching tables.  Call before matching.  No rules can be added afterwards. */
+void matcher_compile(struct matcher *self);
 
 /* Frees the matching tables until the next matcher_compile().  The rules that facts point to stay
  * valid. */
@@ -32,12 +31,8 @@ void matcher_begin(struct matcher *self, struct slice line);
  * only declare names.  A rule with the keyword `same` can match repeatedly. */
 const struct slice *matcher_next(struct matcher *self);
 
-/* Sets the rule and captured fields of `out` from the current match, interning names in `pool`.
- * Returns false if memory runs out. */
-bool matcher_fill_fact(const struct matcher *self, struct pool *pool, struct fact *out);
-
-/* Returns true if matcher_next() ran out of memory and may have missed a match. */
-bool matcher_is_out_of_memory(const struct matcher *self);
+/* Sets the rule and captured fields of `out` from the current match, interning names in `pool`. */
+void matcher_fill_fact(const struct matcher *self, struct pool *pool, struct fact *out);
 
 /* Returns the JSON keys from the `= writer in` settings of all rule files, for line_parse().  The
  * list grows as rules are added, and lives as long as the matcher. */

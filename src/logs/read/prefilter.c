@@ -15,6 +15,7 @@
 #include "logs/read/line.h"
 #include "logs/read/list.h"
 #include "logs/read/slice.h"
+#include "runtime/threads/memory.h"
 
 enum { GRAM = 5, STRIDE = 3, WINDOW_BYTES = GRAM + STRIDE - 1 };
 
@@ -112,37 +113,35 @@ static struct literal *find_equal(const struct prefilter *self, const struct lit
     return NULL;
 }
 
-bool prefilter_add(struct prefilter *self, struct slice text, uint16_t rule) {
+void prefilter_add(struct prefilter *self, struct slice text, uint16_t rule) {
     struct literal literal = { text.data, rule,
                                .length =
                                    (uint8_t)(text.length < UINT8_MAX ? text.length : UINT8_MAX) };
 
     /* Search directly for a text too short for STRIDE grams, or if 16-bit links run out. */
-    if (literal.length < WINDOW_BYTES || self->literals.count == LITERALS_MAX)
-        return list_add(&self->short_literals, literal);
+    if (literal.length < WINDOW_BYTES || self->literals.count == LITERALS_MAX) {
+        list_add(&self->short_literals, literal);
+        return;
+    }
 
     literal.offset = (uint8_t)((literal.length - WINDOW_BYTES) / 2);
-    if (!list_add(&self->literals, literal))
-        return false;
+    list_add(&self->literals, literal);
 
     /* Many rules share a literal, which is then compared with a line only once. */
     const uint16_t index = (uint16_t)(self->literals.count - 1);
     struct literal *equal = find_equal(self, &literal);
     if (equal == NULL) {
         insert_grams(self, &self->literals.data[index]);
-        return true;
+        return;
     }
 
     while (equal->next_duplicate != 0)
         equal = &self->literals.data[equal->next_duplicate];
     equal->next_duplicate = index;
-    return true;
 }
 
-bool prefilter_prepare(struct prefilter *self, size_t rule_count) {
-    /* Add one, because malloc(0) may return NULL. */
-    self->candidates = malloc((rule_count + 1) * sizeof *self->candidates);
-    return self->candidates != NULL;
+void prefilter_prepare(struct prefilter *self, size_t rule_count) {
+    self->candidates = xmalloc(rule_count * sizeof *self->candidates);
 }
 
 /* Inserts `rule` into the short sorted candidate list, unless it is already there. */

@@ -24,11 +24,11 @@ struct prefilter {
 };
 
 /* Makes `rule` a candidate for lines that contain `text`, which is borrowed and must not be empty.
- * Returns false if memory runs out. */
-bool prefilter_add(struct prefilter *self, struct slice text, uint16_t rule);
+ */
+void prefilter_add(struct prefilter *self, struct slice text, uint16_t rule);
 
-/* Call once, before the first line.  Returns false if memory runs out. */
-bool prefilter_prepare(struct prefilter *self, size_t rule_count);
+/* Call once, before the first line. */
+void prefilter_prepare(struct prefilter *self, size_t rule_count);
 
 /* Fills `candidates` for `line`.  LOG_PADDING_BYTES must be readable after the line. */
 void prefilter_scan(struct prefilter *self, struct slice line);

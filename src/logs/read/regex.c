@@ -12,6 +12,7 @@
 #include "core/base/text.h"
 #include "logs/read/pattern.h"
 #include "logs/read/slice.h"
+#include "runtime/threads/memory.h"
 
 /* The budget for backtracking in one line. */
 enum { STEPS_MIN = 4000, STEPS_PER_BYTE = 16 };
@@ -130,10 +131,7 @@ static void translate(struct regex *self, struct text *out) {
 /* ---- compiling and matching ------------------------------------------------------------------ */
 
 struct regex *regex_compile(const struct pattern *pattern) {
-    struct regex *self = calloc(1, sizeof *self);
-    if (self == NULL)
-        return NULL;
-
+    struct regex *self = xcalloc(1, sizeof *self);
     struct text source = text_local_exact(SOURCE_BYTES);
     self->pattern = *pattern;
     translate(self, &source);
@@ -143,14 +141,12 @@ struct regex *regex_compile(const struct pattern *pattern) {
     PCRE2_SIZE offset;
     self->code =
         pcre2_compile((PCRE2_SPTR)source.data, source.length, PCRE2_DOTALL, &error, &offset, NULL);
-    ENSURE(self->code != NULL || error == PCRE2_ERROR_HEAP_FAILED);
+    if (error == PCRE2_ERROR_HEAP_FAILED)
+        out_of_memory();
+    ENSURE(self->code != NULL);
 
-    self->match_data = pcre2_match_data_create((uint32_t)self->group_count + 1, NULL);
-    self->limits = pcre2_match_context_create(NULL);
-    if (self->code == NULL || self->match_data == NULL || self->limits == NULL) {
-        regex_free(self);
-        return NULL;
-    }
+    self->match_data = memory_check(pcre2_match_data_create((uint32_t)self->group_count + 1, NULL));
+    self->limits = memory_check(pcre2_match_context_create(NULL));
 
     /* If JIT compilation fails, PCRE2 interprets the expression. */
     (void)pcre2_jit_compile(self->code, PCRE2_JIT_COMPLETE);
@@ -171,17 +167,19 @@ static struct slice group_in(struct slice line, const PCRE2_SIZE *offsets, size_
     return slice_between(line.data + offsets[2 * group], line.data + offsets[2 * group + 1]);
 }
 
-enum regex_result regex_find(struct regex *self, struct slice line, struct match *out) {
+bool regex_find(struct regex *self, struct slice line, struct match *out) {
     /* Skip ahead first, because the anchored expression searches slowly, byte by byte. */
     line = pattern_narrow_search(&self->pattern, line);
     if (line.length == 0)
-        return REGEX_NOT_FOUND;
+        return false;
 
     (void)pcre2_set_match_limit(self->limits, STEPS_MIN + STEPS_PER_BYTE * (uint32_t)line.length);
     const int result = pcre2_match(self->code, (PCRE2_SPTR)line.data, line.length, 0, 0,
                                    self->match_data, self->limits);
+    if (result == PCRE2_ERROR_NOMEMORY)
+        out_of_memory();
     if (result < 0)
-        return result == PCRE2_ERROR_NOMEMORY ? REGEX_NO_MEMORY : REGEX_NOT_FOUND;
+        return false;
 
     const PCRE2_SIZE *offsets = pcre2_get_ovector_pointer(self->match_data);
     out->whole = group_in(line, offsets, 0);
@@ -190,5 +188,5 @@ enum regex_result regex_find(struct regex *self, struct slice line, struct match
         out->field[field] = group != 0 ? group_in(line, offsets, group) : (struct slice){};
     }
 
-    return REGEX_FOUND;
+    return true;
 }

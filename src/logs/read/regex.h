@@ -6,14 +6,12 @@
 
 struct regex;
 
-enum regex_result { REGEX_FOUND, REGEX_NOT_FOUND, REGEX_NO_MEMORY };
-
-/* Returns NULL if memory runs out.  The result borrows the text of the pattern. */
+/* The result borrows the text of the pattern. */
 struct regex *regex_compile(const struct pattern *pattern);
 
 /* NULL is allowed. */
 void regex_free(struct regex *self);
 
 /* Finds the first match in `line`.  Backtracking is limited to a multiple of the line's length.  If
- * that limit is reached, the result is REGEX_NOT_FOUND. */
-enum regex_result regex_find(struct regex *self, struct slice line, struct match *out);
+ * that limit is reached, the result is false. */
+bool regex_find(struct regex *self, struct slice line, struct match *out);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "logs/read/slice.h"
+#include "runtime/threads/memory.h"
 
 enum { BLOCK_BYTES = 16384, FIRST_NAMES = 64 };
 
@@ -23,9 +24,7 @@ char *pool_copy(struct pool *self, struct slice text) {
     /* Begin a new block unless the text and its NUL fit; the rest of the old one stays unused. */
     if (block == NULL || block->capacity - block->used <= text.length) {
         const size_t capacity = text.length < BLOCK_BYTES ? BLOCK_BYTES : text.length + 1;
-        block = malloc(sizeof *block + capacity);
-        if (block == NULL)
-            return NULL;
+        block = xmalloc(sizeof *block + capacity);
         *block = (struct pool_block){ .older = self->block, .capacity = capacity };
         self->block = block;
     }
@@ -56,10 +55,7 @@ const char *pool_intern(struct pool *self, struct slice text) {
         return no_name;
     if (2 * self->name_count >= self->name_capacity) {
         const size_t capacity = self->name_capacity > 0 ? 2 * self->name_capacity : FIRST_NAMES;
-        const char **names = calloc(capacity, sizeof *names);
-        if (names == NULL)
-            return NULL;
-
+        const char **names = xcalloc(capacity, sizeof *names);
         for (size_t i = 0; i < self->name_capacity; i++) {
             const char *name = self->names[i];
             if (name != NULL)

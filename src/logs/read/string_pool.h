@@ -13,11 +13,10 @@ struct pool {
     size_t name_bytes; /* memory used by the interned strings and their table */
 };
 
-/* Returns a NUL-terminated copy of `text`, valid until pool_free(), or NULL if memory runs out. */
+/* Returns a NUL-terminated copy of `text`, valid until pool_free(). */
 char *pool_copy(struct pool *self, struct slice text);
 
-/* Returns an interned copy of `text` (equal texts give the same pointer), or NULL if memory runs
- * out. */
+/* Returns an interned copy of `text` (equal texts give the same pointer). */
 const char *pool_intern(struct pool *self, struct slice text);
 
 /* Frees all strings and leaves the pool empty. */

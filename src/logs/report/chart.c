@@ -47,8 +47,8 @@ static int find_or_add_lane(struct chart *self, uint8_t node) {
 }
 
 static void add_bar(struct chart *self, struct bar bar) {
-    if (bar.lane >= 0 && !list_add(&self->bars, bar))
-        self->timeline->is_out_of_memory = true;
+    if (bar.lane >= 0)
+        list_add(&self->bars, bar);
 }
 
 static int by_start(const void *left, const void *right) {
@@ -108,7 +108,6 @@ void chart_add(struct document *out, const struct log_formatter *formatter,
 
     draw_bars(&self);
     free(self.bars.data);
-    out->is_out_of_memory |= timeline->is_out_of_memory;
 
     document_add_plots(out, (struct timeline_window){ timeline, 0, timeline->end_us });
     document_add(

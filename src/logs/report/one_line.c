@@ -91,11 +91,9 @@ static void print_fact(const struct fact *fact) {
         print_row("{long}", short_duration(fact->duration_us).data);
 }
 
-enum err one_line_explain(struct log_reader *reader, const char *line, struct err_info *info) {
+void one_line_explain(struct log_reader *reader, const char *line) {
     struct parsed_line_info result;
-    const enum err err = log_input_explain(reader, line, &result, info);
-    if (err != ERR_NONE)
-        return err;
+    log_input_explain(reader, line, &result);
 
     print_time(&result);
     print_row("writer", result.source);
@@ -105,6 +103,4 @@ enum err one_line_explain(struct log_reader *reader, const char *line, struct er
         print_fact(&result.facts[i]);
     if (result.fact_count == 0)
         print(stdout, "\nNo rule matches this text.\n");
-
-    return ERR_NONE;
 }

@@ -111,7 +111,7 @@ static void flush_tails(struct log_follower *self) {
 static void handle_line(struct log_follower *self, uint8_t id, const char *line, size_t length) {
     struct followed_node *node = &self->node[id];
     struct line_match match;
-    self->out_of_memory |= !line_matcher_match(self->matcher, line, length, &match);
+    line_matcher_match(self->matcher, line, length, &match);
 
     /* The rules apply to a service's store, not to its instances. */
     if (match.class != MATCH_NONE &&
@@ -166,11 +166,9 @@ static void follow(struct log_follower *self, uint8_t node, struct scanned_log *
 
 /* ---- entry points ---- */
 
-enum err log_follower_open(struct log_follower *self, struct log_scanner *scanner,
-                           const char *system, struct err_info *info) {
+void log_follower_open(struct log_follower *self, struct log_scanner *scanner, const char *system) {
     self->scanner = scanner;
     self->matcher = line_matcher_open(system);
-    return self->matcher != NULL ? ERR_NONE : cluster_out_of_memory_error(info);
 }
 
 void log_follower_poll(struct log_follower *self) {

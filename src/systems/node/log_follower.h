@@ -8,7 +8,6 @@
 
 #include <stdint.h>
 
-#include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/time.h"
 #include "core/trace/event.h"
@@ -21,7 +20,6 @@ enum { LOG_TAIL_LINES = 4, LOG_PENDING_MAX = 64 };
 struct log_follower {
     struct log_scanner *scanner; /* borrowed */
     struct line_matcher *matcher;
-    bool out_of_memory;
     /* Rotates with each poll, so that one noisy node cannot starve the others. */
     uint8_t first_node;
     int64_t flush_us; /* when the tails are next reported */
@@ -36,10 +34,8 @@ struct log_follower {
     struct event pending[LOG_PENDING_MAX];
 };
 
-/* Initializes a zeroed struct.  `system` is as for line_matcher_open().  Fails only with
- * ERR_NO_MEMORY. */
-enum err log_follower_open(struct log_follower *self, struct log_scanner *scanner,
-                           const char *system, struct err_info *info);
+/* Initializes a zeroed struct.  `system` is as for line_matcher_open(). */
+void log_follower_open(struct log_follower *self, struct log_scanner *scanner, const char *system);
 /* Reads what has been logged since the last call, limited to a few milliseconds of work. */
 void log_follower_poll(struct log_follower *self);
 /* Call when a node starts, so that matches from its previous incarnation no longer count as

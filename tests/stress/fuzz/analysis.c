@@ -141,7 +141,7 @@ static void add_lines(struct log_reader *reader, const uint8_t *data, size_t siz
     }
     for (int i = 0; i < MEMBERS; i++) {
         if (inputs[i] != NULL)
-            (void)log_input_end(inputs[i], &info);
+            log_input_end(inputs[i]);
     }
 }
 

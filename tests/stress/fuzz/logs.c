@@ -50,7 +50,7 @@ static uint64_t read_in_pieces(struct slice rules, struct slice log, size_t piec
         (void)log_input_feed(input, log.data + at,
                              log.length - at < piece_bytes_max ? log.length - at : piece_bytes_max,
                              &info);
-    (void)log_input_end(input, &info);
+    log_input_end(input);
     const struct facts *facts = log_reader_finish(reader);
     uint64_t sum = facts->lines;
     must(facts->lines_without_time <= facts->lines && facts->damaged_lines <= facts->lines,

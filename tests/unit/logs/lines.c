@@ -282,7 +282,7 @@ static struct parsed_line_info found;
 static void explain(const char *rules, const char *line) {
     if (rules != NULL)
         assert_int_equal(load_rules(rules), ERR_NONE);
-    assert_int_equal(log_input_explain(reader, line, &found, &info), ERR_NONE);
+    log_input_explain(reader, line, &found);
 }
 
 static void text_for_patterns(const char *line, struct text *out) {

@@ -73,7 +73,7 @@ TEST(a_password_is_hidden_in_flattened_and_in_wrapped_records) {
               "{\"MESSAGE\":[109,32,112,97,115,115,119,100,61,97,98,99]}",
               "{\"log\":\"m passwd\\u001b[0m=abc\"}") {
         struct parsed_line_info found;
-        assert_int_equal(log_input_explain(reader, line, &found, &info), ERR_NONE);
+        log_input_explain(reader, line, &found);
         assert_string_equal(found.text, "m passwd=***");
     }
 }
