@@ -7,9 +7,10 @@
 #
 # The rows are sorted by name, unless one of the files is a menu.txt.  That must name all others,
 # and gives their order and their [sections].  The table `things` has `thing_count` rows.
+# The row of a README.md, which a browser shows for its directory, is called `overview`.
 set -eu
 export LC_ALL=C
-naming='s,.*/(.*),\1 &,; s,\.(ring|py|md|txt) , ,' classes=0
+naming='s,.*/(.*),\1 &,; s,\.(ring|py|md|txt) , ,; s,^README ,overview ,' classes=0
 case $1 in
 --below=*) naming="s,${1#*=}/(.*),\\1 &," && shift ;;
 --classes) classes=1 && shift ;;

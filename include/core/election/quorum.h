@@ -1,5 +1,5 @@
-/* Quorum policies.  The terminology follows corosync's votequorum(5); the README lists the
- * guarantees of each policy. */
+/* Quorum policies.  The terminology follows corosync's votequorum(5);
+ * assets/manual/protocol.md lists the guarantees of each policy. */
 #pragma once
 
 #include <stdint.h>
