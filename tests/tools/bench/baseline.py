@@ -97,7 +97,7 @@ def lock(baseline):
     words = ["--lease", "5s", "--store", "redis", "--only", "partition,pause", "--works", "processing batch"]
     words += ["--", "/usr/bin/python3", str(WORKER)]
     old, new = Survey(baseline, *words), Survey(CURRENT, *words)
-    report_time("the README's lock command", old.total_s, new.total_s)
+    report_time("the manual's survey of a lock", old.total_s, new.total_s)
 
 
 def instructions_per_event(program, arguments):
