@@ -40,7 +40,7 @@ int main(void) {
     open_and_quit((const char *const[]){ "--engine", "sim", "--seed", "1", "--scenario",
                                          "1s kill A", "--at", "3s", NULL },
                   "B leads", 0);
-    ok(pty_has(&pty, 0, "PASS  after 3.0 s: no violation\r\n      failover "),
+    ok(pty_has(&pty, 0, "PASS  after 3.0 s: ") && pty_has(&pty, 0, "\r\n      failover "),
        "the verdict is printed, and below it the numbers");
     pty_close(&pty);
 

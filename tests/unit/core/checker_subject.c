@@ -59,7 +59,8 @@ TEST(a_row_and_one_function_are_enough_for_a_verdict) {
     CHECK_LINE("0 A starts");
     CHECK_LINE("0 A wins term 1 until 100");
     struct verdict verdict = verdict_of(&monitor, trace.now_us, 0);
-    assert_string_equal(verdict_reason(&verdict, NULL).data, "no violation");
+    assert_int_equal(verdict.cause, CAUSE_PASSED);
+    assert_false(verdict.has_violation);
 
     CHECK_LINE("200 B wins term 2 until 300 => T1");
     verdict = verdict_of(&monitor, trace.now_us, 0);
