@@ -10,7 +10,8 @@
 #include "core/trace/state.h"
 
 /* Appends a sentence such as "B votes for A in term 1 (valid for 270 ms)".  cluster->timers is used
- * to format expectations.  elect->broken is used to omit checks that --break has disabled. */
+ * to format expectations.  cluster->broken_rules is used to omit checks that --break has
+ * disabled. */
 void event_describe(const struct event *event, const struct cluster_config *cluster,
                     struct text *out);
 

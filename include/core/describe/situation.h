@@ -48,7 +48,7 @@ struct node_set situation_joining_nodes(const struct state *state);
  * leading, so it is included only if no running node leads. */
 struct node_set situation_leaders(const struct state *state, int64_t now_us);
 
-/* Returns true if `leaders` have different terms and no leases, so that all but one are merely
- * stale, which is legal.  The subject may still have measured a split brain, so check that
- * first. */
+/* Returns true if all but one of `leaders` are merely stale, which is legal: they have different
+ * terms and no leases, like a Raft leader of term 1 that has not heard of term 2 yet.  The subject
+ * may still have measured a split brain, so check that first. */
 bool situation_has_only_stale_leaders(const struct state *state, struct node_set leaders);

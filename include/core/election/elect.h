@@ -167,8 +167,9 @@ int64_t elect_role_deadline_us(const struct elect *self, const struct cluster_co
 /* Returns when a follower starts its next pre-vote, unless it votes first (rule 1). */
 int64_t elect_pre_vote_deadline_us(const struct elect *self, const struct cluster_config *config);
 /* Returns how long before its vote expires node `id` may support a pre-vote from `origin` (rule 2).
- * For a follower and a higher-priority origin on the ring, this is (nodes - 1) * hop_us, one round
- * without the old leader.  Otherwise, and with QUORUM_NONE, it is 0. */
+ * A follower allows one round without the old leader, if the origin has a higher priority and the
+ * pre-vote travels on the ring.  With five nodes and hops of 1 ms, C supports A 4 ms early, but not
+ * D.  Always 0 with QUORUM_NONE. */
 int64_t elect_pre_vote_grace_us(const struct cluster_config *config, uint8_t id, enum role role,
                                 uint8_t origin, bool direct);
 /* Returns the current acknowledgement timeout: hop_timeout_us, with backoff on slow links (rule

@@ -46,8 +46,9 @@ struct anchor {
 };
 
 /* Resolves the selector `leader` in a command.  Returns NODE_NONE if there is no leader.  Differs
- * from state_leader() only if several leaders have the same term, or no terms: it then prefers a
- * leader that no fault has targeted, else the most recently targeted one. */
+ * from state_leader() only if terms cannot tell several leaders apart.  If `isolate leader` hit A,
+ * and now A and C both lead, the result is C, which no fault has targeted.  If all were targeted,
+ * it is the latest target. */
 uint8_t anchor_leader(const struct anchor *self, const struct state *state, int64_t now_us);
 
 /* Updates the anchor.  Call before resolving `command`.  `current` gives the current leader and
@@ -57,8 +58,9 @@ void anchor_handle_command(struct anchor *self, const struct command *command,
                            const struct selector_context *current);
 
 /* Adjusts *context, which holds the current roles, for resolving the selectors of `command`.  In a
- * repair such as `revive`, the selectors `leader`, `follower` and `store leader` refer to the
- * target of the earlier fault.  The same applies to `wipe` while that target is down. */
+ * repair, `leader`, `follower` and `store leader` mean the target of the earlier fault: after `kill
+ * leader` has killed A, `revive leader` revives A, even if B leads by now.  So does `wipe leader`
+ * refer to A while A is down. */
 void anchor_adjust_context(const struct anchor *self, const struct command *command,
                            const struct unresolved_args *selectors,
                            struct selector_context *context);

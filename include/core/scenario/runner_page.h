@@ -34,6 +34,6 @@ bool runner_page_get(const struct runner *self, int64_t now_us, struct runner_pa
 
 /* Returns true if a line of the current page waits for the key `name`. */
 bool runner_page_has_key(const struct runner *self, const char *name);
-/* Returns true if `text` contains a word of a `hide` statement, and no page up to the current one
- * does.  Case is ignored. */
+/* Returns true if `text` uses a word that the lesson has not introduced yet.  After `hide lease`,
+ * that is any text with "lease", until a page says that word.  Case is ignored. */
 bool runner_page_hides(const struct runner *self, const char *text);

@@ -48,7 +48,8 @@ struct scenario_line {
 };
 
 /* Returns true if the line applies to a cluster of `nodes` nodes.  `for each X` is unrolled for all
- * of A to J, because the number of nodes can be overridden. */
+ * of A to J, because the number of nodes can be overridden; with three nodes, the lines for D to J
+ * do not apply. */
 static inline bool scenario_line_applies(const struct scenario_line *line, uint8_t nodes) {
     return line->iteration <= nodes;
 }

@@ -102,13 +102,11 @@ const char *selectors_missing_store_reason(const struct unresolved_args *selecto
  * `leader`, preferring those that can lead.  Returns the empty set if there is no leader. */
 struct node_set selector_follower_candidates(const struct state *state, uint8_t leader);
 
-/* Resolves `selectors`, a bit mask of enum selector, to nodes.
- *
- * `minority` and `majority` divide the voters.  If only the lock store votes, they divide the other
- * nodes.  Lock store nodes, and nodes that neither vote nor can lead, match only `all`, `leader`
- * and the store selectors.  Witnesses, monitors and the like match only `all` and the selector for
- * their kind.
- */
+/* Resolves `selectors`, a bit mask of enum selector, to nodes.  `minority` and `majority` divide
+ * the voters: of five, `minority` is the anchor and its successor.  If only the lock store votes,
+ * they divide the other nodes.  Lock store nodes, and nodes that neither vote nor can lead, match
+ * only `all`, `leader` and the store selectors.  Witnesses, monitors and the like match only `all`
+ * and the selector for their kind. */
 struct node_set selectors_resolve(const struct selector_context *self, uint16_t selectors);
 /* Returns true if `selectors` includes `minority`, but there are too few voters for one. */
 bool selectors_have_empty_minority(const struct selector_context *self,
@@ -135,6 +133,7 @@ bool statement_advise(struct statement_error *error, const char *advice);
  * and returns false. */
 bool statement_fail_if(struct statement_error *error, const char *message);
 
-/* Returns true if a statement, rather than a setting, starts here.  An unknown word counts as a
- * misspelt statement if it follows a statement or is followed by nodes.  Consumes nothing. */
+/* Returns true if a statement, rather than a setting, starts here: `drift A 5000`, but not `drift
+ * 5000`.  An unknown word counts as a misspelt statement if it follows a statement or is followed
+ * by nodes, as in `kil A`.  Consumes nothing. */
 bool statement_begins(const struct reader *in, bool follows_statement);

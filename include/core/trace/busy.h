@@ -30,9 +30,9 @@ void busy_handle_event(struct busy *self, const struct event *event);
 int64_t busy_waited_us(const struct busy *self, int64_t from_us, int64_t until_us);
 /* Returns true if waited_us is enough to distort a measurement of length_us. */
 bool busy_is_significant(int64_t waited_us, int64_t length_us);
-/* Returns true if the CPU wait time, from the start of the limit to the end of the failure, is at
- * least the overrun.  If the failure was not observed to end, the overrun counts as at least half
- * the limit. */
+/* Returns true if waiting for a CPU can explain why a limit was missed.  For example, if a leader
+ * was due within 1 s and came after 1.3 s, the nodes must have waited for 0.3 s of those 1.3 s.  If
+ * none came, the overrun counts as at least half the limit, 0.5 s. */
 bool busy_explains_overrun(const struct busy *self, const struct missed_limit *miss);
 /* Returns us * part / whole, capped at `us`.  No argument may be negative. */
 int64_t busy_share_us(int64_t us, int64_t part, int64_t whole);

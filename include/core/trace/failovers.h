@@ -44,8 +44,8 @@ struct failovers {
     bool is_multi_primary;
     bool has_rotating_leader; /* set by the subject: leaders take turns, so none is meant to last */
     uint64_t count;
-    /* Valid if count > 0.  `longest` prefers failovers caused by a fault, so that an election after
-     * a repair is not reported as the fault's failover time. */
+    /* Valid if count > 0.  For `longest`, failovers caused by a fault come first: one of 2 s after
+     * `kill` is reported rather than an election of 5 s after `heal`. */
     struct failover longest, last;
     uint8_t first_leader;   /* or NODE_NONE */
     uint8_t leader;         /* the last elected node, or NODE_NONE */

@@ -75,8 +75,8 @@ struct short_text header_node_name(const struct trace_header *self, uint8_t node
  * is the setting `wait-timeout` if set, and otherwise default_wait_timeout_us() of the vote
  * timeout. */
 int64_t header_wait_timeout_us(const struct trace_header *self);
-/* Returns 20 * failover_us.  For a subject that runs in real time, the result is capped at max(2
- * min, 1.5 * failover_us). */
+/* Returns 20 * failover_us.  In real time, that is cut to 2 min, but never below 1.5 * failover_us:
+ * 1 s gives 20 s, 10 s gives 2 min, and 100 s gives 150 s. */
 int64_t default_wait_timeout_us(const struct subject *subject, int64_t failover_us);
 /* Returns max(header_wait_timeout_us(), 1 min). */
 int64_t header_startup_timeout_us(const struct trace_header *self);

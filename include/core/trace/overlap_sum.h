@@ -1,7 +1,8 @@
 /* The total time with two leaders (overlap) between two faults, which --overlap limits.
  *
- * Repairs do not reset the total.  An overlap that spans a fault counts in full towards the next
- * total, so that frequent faults cannot hide a long overlap.
+ * Two overlaps of 0.6 s exceed a limit of 1 s, unless a fault lies between them.  A repair does not
+ * reset the total.  An overlap that spans a fault counts in full towards the next total, so that
+ * frequent faults cannot hide a long overlap.
  */
 #pragma once
 

@@ -259,8 +259,9 @@ bool state_is_same_leader_group(const struct state *self, uint8_t one, uint8_t l
  * term, then the lowest ID.  Among multiple primaries it is the first running one, preferably on
  * the side with the most votes. */
 uint8_t state_leader(const struct state *self, int64_t now_us);
-/* Returns the nodes of `among` that must know the leader: nodes that can lead or have the leader
- * role, and voters that report a leader.  If there are none, returns `among`. */
+/* Returns the nodes of `among` that must know the leader for the cluster to agree: those that can
+ * lead or claim to, and voters that report a leader.  This leaves out learners, and a witness that
+ * names no leader.  If that leaves no node, returns `among`. */
 struct node_set state_nodes_needing_leader(const struct state *self, struct node_set among);
 /* Returns the leader that all running nodes of state_nodes_needing_leader() accept, or NODE_NONE.
  * Programs that never report a leader are assumed to agree from state_announced_us() on. */
@@ -310,11 +311,13 @@ struct node_set state_main_component(const struct state *self);
 /* Returns true if no two of `nodes` are connected by a path through `relays`. */
 bool state_are_partitioned(const struct state *self, struct node_set nodes, struct node_set relays);
 /* Returns true if the connected nodes are not a quorum yet, but will be once the queued membership
- * changes are applied.  Only possible under the quorum `active`. */
+ * changes are applied.  For example, three of five nodes were just killed, and are still members.
+ * Only possible under the quorum `active`. */
 bool state_quorum_is_pending(const struct state *self);
 /* Returns true if the node's component contains a leader. */
 bool state_reaches_leader(const struct state *self, uint8_t node, int64_t now_us);
 bool state_reaches_quorum(const struct state *self, uint8_t node);
-/* Returns true if a leader is required despite a partial partition: some running quorum is fully
- * connected, and a lease survives the lost heartbeat that such cuts cause. */
+/* Returns true if a leader is required despite a partial partition.  For example, if only the link
+ * between A and C is cut, A and B are a quorum of three nodes and reach each other.  Such a cut
+ * loses heartbeats, so the result is false if the lease is too short to survive a lost one. */
 bool state_has_connected_quorum(const struct state *self);

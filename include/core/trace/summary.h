@@ -146,7 +146,8 @@ struct summary {
     const char *downtime_place;        /* where downtime was measured, or NULL; static */
     int64_t claim_overlap_us;          /* how long two nodes claimed to lead, acting or not */
     struct node_set split_brain_nodes; /* the nodes of a split brain */
-    /* split_brain_us is 0, but single leader was violated or two nodes led for an instant. */
+    /* There was a split brain, but it has no measurable length, so split_brain_us is 0.  For
+     * example, B became leader in the same microsecond in which A stepped down, but just before. */
     bool is_split_instantaneous;
     /* The metric had not ended with the run; its value may still be 0. */
     bool is_ongoing[SUMMARY_TIME_METRIC_COUNT];
@@ -154,8 +155,9 @@ struct summary {
     /* downtime_us is a lower bound, because the outage ended only when `survey` repaired the
      * fault. */
     bool is_lower_bound;
-    /* No outage was seen, but the output that shows service had a gap of downtime_us, which could
-     * hide a shorter one. */
+    /* downtime_us is an upper bound: no outage was seen, but one could hide between two lines of
+     * output.  For example, an application that prints a line every 5 s cannot show an outage of 2
+     * s. */
     bool is_upper_bound;
 
     struct app_summary app;

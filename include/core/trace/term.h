@@ -12,8 +12,8 @@ static inline bool term_is_newer(uint32_t term, uint32_t known) {
     return term != TERM_NONE && (known == TERM_NONE || term > known);
 }
 
-/* A named term is a number and a node, such as [3, "B"].  Of two equal numbers, the one with the
- * higher node ID is newer.  It is packed so that a newer term is a greater integer. */
+/* A named term is a number and a node, which breaks ties: [3, "B"] is newer than [3, "A"] and older
+ * than [4, "A"].  It is packed so that a newer term is a greater integer. */
 enum { TERM_NAMES = 16, TERM_NUMBER_MAX = 100000000 };
 #define TERM_NAMED UINT32_C(0x80000000)
 /* Packs a number, at most TERM_NUMBER_MAX, and a node or NODE_NONE into a term. */

@@ -52,17 +52,20 @@ struct voters {
 
 /* Initializes the voters.  `initial` is the setting `voters`, or empty. */
 void voters_init(struct voters *self, uint8_t nodes, struct node_set initial);
-/* Sets the nodes' kinds; call it before any role is set.  A kind counts as the role of the same
- * name, and a proxy has no vote.  No later role makes a non-member electable. */
+/* Sets the nodes' declared kinds; call it before any role is set.  A node of the kind `witness`
+ * starts as if it had reported the role `witness`, and so on; a proxy has no vote.  Such a node
+ * stays unable to lead even if it later reports `follower`. */
 void voters_set_kinds(struct voters *self, const struct declared_kinds *kinds);
 /* Records a reported role.  This and the next two functions require node < node_count. */
 void voters_set_role(struct voters *self, uint8_t node, const char *role);
-/* Records a node's view.  While the cluster is forming, before its first leader, the effective list
- * is the setting or else the most common view. */
+/* Records a node's view.  Set is_forming until the cluster has had its first leader.  Until then
+ * the effective list is the setting `voters`, or without it the view that most nodes report. */
 void voters_set_view(struct voters *self, uint8_t node, struct voter_view view, bool is_forming);
-/* Makes the node's view the effective list if two conditions hold: the nodes that share the view
- * are a majority of it, and the other voters are not a majority of the current list.  If the node
- * leads, its `supporters` that report no view are assumed to share it. */
+/* Makes the node's view the effective list, once the nodes that share the view can elect a leader
+ * under it and the rest cannot under the current list.  With the voters A B C D E, the view "A B C"
+ * is adopted when A, B and C report it.  The view "A B" of A and B is not, because C, D and E are
+ * still a majority.  If the node leads, its `supporters` that report no view count as sharing
+ * it. */
 void voters_try_adopt(struct voters *self, uint8_t node, struct node_set supporters);
 
 /* Returns true if a list or a role determines the voters.  Otherwise all nodes vote and can
@@ -70,18 +73,23 @@ void voters_try_adopt(struct voters *self, uint8_t node, struct node_set support
 bool voters_are_specified(const struct voters *self);
 /* Returns the nodes whose votes count; never empty. */
 struct node_set voters_current(const struct voters *self);
-/* Returns the voters that can lead.  If only witnesses or lock store nodes vote, returns the other
- * nodes, among which they choose. */
+/* Returns the nodes that can lead.  Usually these are the voters without the witnesses.  If no
+ * voter can lead, they are the nodes that the voters choose from, such as the instances of a
+ * service whose lock store votes. */
 struct node_set voters_electable(const struct voters *self);
 /* Returns the nodes whose view has not been adopted yet. */
 struct node_set voters_with_pending_view(const struct voters *self);
-/* Returns the list against which `node` counts `votes`: its view, or else the current voters.  In a
- * joint consensus, returns the new list if `votes` is a majority of the old one. */
+/* Returns the list of which `votes` must be a majority for `node`: its view, or the current voters
+ * if it has none.  A joint consensus needs majorities of two lists, so the result is the old list
+ * until `votes` is a majority of that, and then the new one.  In a change from A B C to C D E, the
+ * votes of D and E give A B C, and those of A and B give C D E; neither is enough. */
 struct node_set voters_counted_by(const struct voters *self, uint8_t node, struct node_set votes);
 /* Returns true if `votes` is a majority according to voters_counted_by(). */
 bool voters_is_majority(const struct voters *self, uint8_t node, struct node_set votes);
-/* Returns true if some subset of `running` must be able to elect a leader: it is fully connected,
- * includes an electable node, and is a majority of the voters and of each pending view in it.
- * blocked[i] holds the nodes that node i cannot reach. */
+/* Returns true if the cluster must be able to elect a leader.  That takes a group of `running`
+ * nodes that all reach each other, are a majority of the voters, and include a node that can lead.
+ * If one of them has a pending view, the group must be a majority of that too.  With the voters A
+ * B C, the group A B is enough, but not while B has the pending view B C D.  blocked[i] holds the
+ * nodes that node i cannot reach. */
 bool voters_can_elect(const struct voters *self, struct node_set running,
                       const struct node_set blocked[]);

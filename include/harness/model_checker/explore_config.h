@@ -126,7 +126,8 @@ bool explore_configure(struct explore_config *self, int64_t unit_us);
  * 2^32. */
 uint64_t explore_initial_state_count(const struct explore_config *config);
 
-/* Puts the freshly started node `elect` into one of its possible local states.  *index numbers an
- * initial state in mixed radix: its lowest digit selects the local state and is removed. */
+/* Puts the freshly started node `elect` into one of its possible local states. *index numbers an
+ * initial state of the cluster, with one digit per node, and the call consumes the lowest digit.
+ * If a node had 10 local states, 47 would select state 7 and leave 4 for the next node. */
 void explore_set_arbitrary_state(const struct explore_config *config, uint64_t *index,
                                  struct elect *elect);

@@ -81,8 +81,9 @@ enum engine_ending {
 /* Stops all nodes.  engine_next() still returns their final events. */
 void engine_stop(struct engine *self, enum engine_ending ending);
 
-/* Executes the commands.  All take effect at the same instant, except COMMAND_KILL and
- * COMMAND_REVIVE.  A trace source or a stopped engine ignores them. */
+/* Executes the commands in order, at the same instant.  In real time, COMMAND_KILL and
+ * COMMAND_REVIVE wait until the node has stopped or started, so the commands after them run that
+ * much later.  A trace source or a stopped engine ignores all commands. */
 void engine_submit(struct engine *self, const struct command *commands, int count);
 
 /* Pauses or resumes the clock.  No effect on a trace source or an unpaced simulator. */

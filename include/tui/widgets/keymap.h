@@ -27,7 +27,7 @@ int keymap_list_manual_keys(const struct page_set *set, const struct page *page,
  * its codes. */
 int keymap_footer_code(const struct dashboard *d, const struct page *page,
                        const struct key_binding *key);
-/* Returns true if the help of `page` lists `key`.  That requires that `key` works in this run, and
- * that the page's own bindings do not document all its codes. */
+/* Returns true if the help of `page` lists `key`.  It omits a key that does not work in this run,
+ * and a shared key if the page has a help line of its own for each of its codes. */
 bool keymap_is_in_help(const struct dashboard *d, const struct page *page,
                        const struct key_binding *key);

@@ -128,8 +128,9 @@ enum fault_target_class fault_target_class(const struct scheduled_fault *self);
 static inline unsigned schedule_prefix_mask(int count) {
     return (1u << count) - 1;
 }
-/* Returns the schedule with only the faults in `mask`.  Triggers are adjusted so that no two faults
- * end up closer together than they were. */
+/* Returns the schedule with only the faults in `mask`.  No two faults end up closer together than
+ * they were: if the first fault of an episode is dropped, the next one inherits TRIGGER_STABLE, and
+ * does not join the episode before. */
 struct schedule schedule_select(const struct schedule *self, unsigned mask);
 /* Removes the faults that have a bit in `dropped`.  A stage with remaining faults keeps its
  * trigger. */

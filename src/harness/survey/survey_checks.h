@@ -71,7 +71,8 @@ static inline uint32_t survey_checks_failed_in(const struct entry *entry) {
  * because that only shows how long the row waited. */
 int64_t survey_check_value(enum survey_check check, const struct entry *entry);
 /* Returns the largest value that differs from `value` only by noise: 50% more, rounded up to a
- * whole second or count, plus 3 s, 100 writes or 10 jobs. */
+ * whole second or count, plus 3 s, 100 writes or 10 jobs.  So 4.2 s gives 10 s, and 10 lost writes
+ * give 115. */
 int64_t survey_check_add_margin(enum survey_check check, int64_t value);
 /* Formats a value: "4.8 s" or "1,024". */
 struct short_text survey_check_format(enum survey_check check, int64_t value);

@@ -31,9 +31,10 @@ struct survey_links {
     struct survey_link links[SURVEY_LINKS_MAX];
 };
 
-/* Finds the distinct links of a running cluster; there are none if `leader` is NODE_NONE.  If
- * wants_all_links is true, lists every link, as needed for a user's own system whose symmetry is
- * unknown. */
+/* Selects the links of a running cluster that are worth cutting; there are none if `leader` is
+ * NODE_NONE.  Followers are alike, so only the first and the last count: five nodes give the three
+ * links between those two and the leader. wants_all_links selects every link, for a user's own
+ * system whose symmetry is unknown. */
 void survey_links_select(struct survey_links *out, const struct state *state, uint8_t leader,
                          bool wants_all_links);
 /* Returns the most rows that `link-cut` can have.  The roles are not known before a cluster runs.

@@ -138,7 +138,7 @@ size_t clients_allocate_spare_number(struct clients *self) {
     return add_write(self, CLIENT_EXTERNAL);
 }
 
-size_t clients_next_write(struct clients *self, uint8_t client) {
+size_t clients_begin_write(struct clients *self, uint8_t client) {
     struct client *writer = &self->client[client];
     if (writer->pending_number != 0 || self->now_us < writer->next_write_us)
         return 0;

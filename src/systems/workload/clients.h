@@ -94,7 +94,7 @@ void clients_free(struct clients *self);
 /* Allocates and returns the number that `client` must write now.  Returns 0 if its previous write
  * is pending, its next write is not due, clients_read_separately() was called, or memory runs
  * out. */
-size_t clients_next_write(struct clients *self, uint8_t client);
+size_t clients_begin_write(struct clients *self, uint8_t client);
 
 /* Allocates and returns a number for a write whose result is not recorded.  Returns 0 if
  * clients_read_separately() was called, or memory runs out. */

@@ -289,7 +289,7 @@ void workload_drive_client(struct workload *self, uint8_t client, bool is_ready)
     if (client != CLIENT_EXTERNAL && !set_has(header_client_nodes(&self->host->header), client))
         return;
 
-    const size_t to_write = clients_next_write(clients_of(self), client);
+    const size_t to_write = clients_begin_write(clients_of(self), client);
     if (to_write != 0)
         members_send(self->members, client, text_temp("write %zu", to_write));
     if (is_ready && client == CLIENT_EXTERNAL)

@@ -47,7 +47,7 @@ static void write_for(int ms, enum write_handling a, enum write_handling b) {
         clients.now_us += WRITE_INTERVAL_US;
         for (uint8_t node = A; node <= B; node++) {
             const enum write_handling write_handling = node == A ? a : b;
-            stored[clients_next_write(&clients, node)] = write_handling == KEEPS;
+            stored[clients_begin_write(&clients, node)] = write_handling == KEEPS;
             clients_complete_write(&clients, node, write_handling != REFUSES, node);
         }
         events = 0;
@@ -210,7 +210,7 @@ TEST(a_pause_is_shown_while_it_lasts) {
 
 /* Makes one client write to `node`, which may be NODE_NONE. */
 static void write_once(uint8_t client, enum write_handling write_handling, uint8_t node) {
-    stored[clients_next_write(&clients, client)] = write_handling == KEEPS;
+    stored[clients_begin_write(&clients, client)] = write_handling == KEEPS;
     clients_complete_write(&clients, client, write_handling != REFUSES, node);
 }
 
@@ -366,7 +366,7 @@ TEST(nothing_is_written_or_looked_up_once_leaders_are_read_apart) {
     start(B);
     look_up_for(3000, KEEPS, SEES_DURABLE);
     clients.now_us += US_PER_S;
-    assert_int_not_equal(clients_next_write(&clients, A), 0);
+    assert_int_not_equal(clients_begin_write(&clients, A), 0);
     assert_int_not_equal(clients_begin_lookup(&clients, A), 0);
 
     clients_read_separately(&clients, set_all(2));
@@ -386,7 +386,7 @@ TEST(clients_write_ten_times_a_second_between_the_round_times_of_a_scenario) {
         const int64_t late_us = i * US_PER_MS;
         clients.now_us = clients_next_tick_us(clients.now_us + late_us, true);
         assert_int_equal(clients.now_us - ready_us, (100 * i + 50) * US_PER_MS);
-        assert_int_not_equal(clients_next_write(&clients, A), 0);
+        assert_int_not_equal(clients_begin_write(&clients, A), 0);
         clients_complete_write(&clients, A, true, B);
     }
 }

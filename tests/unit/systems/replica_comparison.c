@@ -22,7 +22,7 @@ static void record(struct event_sink *sink, const struct event *event) {
 
 static void begin_write(void) {
     clients.now_us += WRITE_INTERVAL_US;
-    assert_true(clients_next_write(&clients, A) > 0);
+    assert_true(clients_begin_write(&clients, A) > 0);
 }
 
 static void write_one(bool is_acknowledged) {

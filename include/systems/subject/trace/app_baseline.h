@@ -66,8 +66,9 @@ enum app_comparison {
 
 /* Counts a SYSTEM_EVENT_APP_SERVED or SYSTEM_EVENT_APP_ERROR, and ignores other events. */
 void app_window_count_event(struct app_window *self, const struct event *event);
-/* If gap_us exceeds app_baseline_max_gap_us(), leaves the delay out of the window's length.  Only
- * one pause is left out, so that a window with nothing but pauses is slow. */
+/* If gap_us exceeds app_baseline_max_gap_us(), shortens the window so that the pause counts as one
+ * mean gap: a pause of 2 s in output that comes every 0.1 s counts as 0.1 s.  This happens once per
+ * window, so that a window with nothing but pauses is still slow. */
 void app_window_skip_pause(struct app_window *self, const struct app_baseline *baseline,
                            int64_t gap_us);
 void app_window_merge(struct app_window *self, const struct app_window *later);

@@ -78,9 +78,10 @@ void app_connections_add_snapshot(struct app_connection_history *self,
 void app_connections_note_close(struct app_connection_history *self,
                                 const struct app_connections *snapshot, int64_t now_us);
 
-/* Returns true if the symptom lasted for at least half of the outage, which justifies advice.  The
- * durations of IN_USE and RETRIES are added up, because an old primary is first silent and then
- * returns as a replica.  The pauses between retries count, too. */
+/* Returns true if the symptom lasted for at least half of the outage, which justifies advice.
+ * IN_USE, RETRIES and the pauses between retries are added up, because an old primary is first
+ * silent and then returns as a replica.  So 3 s of IN_USE and 3 s of RETRIES both dominate an
+ * outage of 10 s. */
 bool app_connections_symptom_dominates(const struct app_connection_history *self,
                                        enum connection_symptom symptom);
 /* Returns the most specific symptom that dominates.  If none does, returns the longest symptom.

@@ -115,8 +115,9 @@ void versions_describe(const char versions[NODES_MAX][NAME_BYTES], struct text *
 /* Returns true if `setting`, such as "fsync=on|true", is reported and has such a value on all nodes
  * that report it. */
 bool server_settings_have(const struct server_settings *self, const char *setting);
-/* Appends the clauses of `advice` whose conditions hold, without the conditions.  Clauses are
- * separated by "; " and may end in conditions such as ` [fsync=off|no]` or ` [fsync!=on]`.  A
- * condition holds if any node meets it.  An unreported setting has the empty value. */
+/* Appends the clauses of `advice` whose conditions hold, without the conditions.  Of "turn on fsync
+ * [fsync=off|no]; add a replica", the first clause appears only if some node has fsync=off or
+ * fsync=no, and the second always.  `!=` negates a condition.  An unreported setting has the empty
+ * value. */
 void server_settings_filter_advice(const struct server_settings *self, const char *advice,
                                    struct text *out);

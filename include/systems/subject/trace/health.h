@@ -110,8 +110,8 @@ bool health_is_outage_certain(const struct state *state);
 bool health_is_any_client_served(const struct state *state, int64_t for_us, int64_t now_us);
 
 /* Returns how much to extend a wait that began at from_us, because the system was backing off
- * before retrying a failover.  The result is at most system_setup.retry_us.  Returns 0 if the user
- * set `wait-timeout`. */
+ * before retrying a failover.  If it last backed off 8 s into the wait, the result is 8 s, but at
+ * most system_setup.failover_backoff_us.  Returns 0 if the user set `wait-timeout`. */
 int64_t health_backoff_extension_us(const struct state *state, const struct trace_header *header,
                                     int64_t from_us);
 

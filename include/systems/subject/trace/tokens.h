@@ -28,8 +28,9 @@ struct token_conflict {
 
 struct token_instance {
     uint64_t token; /* from the instance's last line */
-    /* A late token must exceed this.  It is the highest token when the instance's process started,
-     * or the lock's first token if there was none yet. */
+    /* A late token must exceed this: a process that started when the highest token was 5 can still
+     * receive 7 after another has used 9, but never 4.  If there was no token when it started, this
+     * is the lock's first token. */
     uint64_t lower_bound;
     int64_t last_line_us;
     bool has_token;

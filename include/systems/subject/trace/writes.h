@@ -52,8 +52,9 @@ struct write_span {
      * node. */
     bool by_leader;
     bool is_lost;
-    /* When computing split brain, the span starts this much earlier, to bridge the gap after a slow
-     * write. */
+    /* When computing split brain, the span starts this much earlier, to bridge the gap of a slow
+     * write.  A leader that acknowledges writes at 10 s and 12 s, with no change of leaders
+     * between, was also writing at 11 s. */
     uint32_t bridged_us;
 };
 

@@ -65,9 +65,9 @@ enum err adapter_file_reject(const struct adapter_file *file, const char *key, c
                              struct err_info *info);
 /* Warns about metadata lines that look like misspelled keys, once per process. */
 void adapter_file_warn_misspelled_keys(const struct adapter_file *file);
-/* Sets `setting` in *out to the default from the metadata, if there is one.  A line such as "#
- * failover:" may have two values.  The second applies if has_default_timeouts is set, the first to
- * short timeouts.  Returns ERR_USAGE for an invalid value. */
+/* Sets `setting` in *out to the default from the metadata, if there is one.  With two values, as in
+ * "# failover: 4s 30s", it is 30s if has_default_timeouts is set, and 4s for short timeouts.
+ * Returns ERR_USAGE for an invalid value. */
 enum err adapter_file_apply_default(const struct adapter_file *file, enum setting setting,
                                     bool has_default_timeouts, struct settings *out,
                                     struct err_info *info);
