@@ -23,6 +23,7 @@ $(call embed,systems/systems,          src/adapters/ringleader/systems/[a-z]*.py
 $(call embed,systems/sandbox_help,     assets/dashboard-help-systems.txt)
 $(call embed,systems/stores,           src/adapters/ringleader/stores/[a-z]*.py,--classes)
 $(call embed,systems/python_files,     $(PYTHON_FILES),--below=src/adapters)
+$(call embed,systems/adapter_templates, assets/adapters/template.*,--below=assets/adapters)
 $(call embed,systems/system_scenarios, assets/scenarios/systems/*.ring)
 $(call embed,logs/log_rules,           src/adapters/logs/*.logs)
 

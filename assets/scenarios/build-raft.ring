@@ -3,7 +3,7 @@
 # Write a node, in any language. `ringleader help nodes` describes what it reads
 # and writes. In Python you can start from a program that runs:
 #
-#     ringleader new node.py
+#     ringleader new node node.py
 #     ringleader run --engine sim build-raft -- python3 node.py
 #
 # Run it after each step: the first line that fails shows how far you have come.
@@ -15,7 +15,7 @@ nodes 5
 quorum majority
 hop 10ms
 
-say This is an exercise. To read its tasks: ringleader new build-raft.ring
+say This is an exercise. To read its tasks: ringleader new scenario build-raft.ring
 say To try your node: ringleader run --engine sim build-raft -- python3 node.py
 
 # Step 1: Votes

@@ -7,6 +7,9 @@
 /* The Python package and run.py, named by their paths under src/adapters. */
 extern const struct builtin python_files[];
 
+/* template.sh and template.py of assets/adapters, which `ringleader new adapter` copies. */
+extern const struct builtin adapter_templates[];
+
 /* The names and titles of the adapter classes.  These entries have no content. */
 extern const struct builtin systems[]; /* real systems */
 extern const struct builtin stores[];  /* servers that are only used as a lock store */

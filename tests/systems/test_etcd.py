@@ -120,3 +120,12 @@ def test_an_exited_server_fails_with_its_reason_on_any_machine(cli):
     assert re.search(r"C exited with status [12]: .*(bootstrapped|tocommit)", run["failures"][0])
     assert "C is back" not in cli.explain(run.trace, "-v")
     assert "check-members A B" in [event["text"] for event in run.events("command")]
+
+
+@pytest.mark.parametrize("file", ["mine.sh", "mine.py"])
+def test_the_template_of_an_adapter_runs_as_it_is(cli, file):
+    assert cli(f"new adapter {file}").returncode == PASS
+    row = cli.survey("kill", f"-- ./{file}")
+
+    assert row["exit"] == PASS, row["reason"]
+    assert row["writes"]["acknowledged"] > 0

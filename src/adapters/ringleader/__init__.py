@@ -1,8 +1,8 @@
 """Adapters for the real systems that ringleader tests.
 
 Each adapter subclasses `System`. ringleader calls it with verbs, such as `start`, `state` or
-`write`, in a node's sandbox. See `ringleader help embedded`. `ringleader new mine.py -- redis`
-generates a subclass to start from.
+`write`, in a node's sandbox. `ringleader help adapter` is the reference, and
+`ringleader new adapter mine.py` writes a template.
 """
 
 from ringleader.client import Client

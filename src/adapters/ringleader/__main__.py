@@ -1,4 +1,7 @@
-"""python3 -m ringleader NAME VERB [OPTION...] runs a verb of a built-in system or store."""
+"""python3 -m ringleader NAME VERB [OPTION...] runs a verb of a built-in system or store.
+
+The NAME `adapter` with the verb `help` prints the reference for this package.
+"""
 
 import importlib
 import importlib.util
@@ -6,6 +9,7 @@ import inspect
 import sys
 
 from ringleader import System, main
+from ringleader.reference import reference_text
 
 
 def find(name: str) -> type[System]:
@@ -24,4 +28,7 @@ def find(name: str) -> type[System]:
 if __name__ == "__main__":
     if len(sys.argv) < 3:
         sys.exit(__doc__)
-    main(find(sys.argv[1]), sys.argv[2:])
+    if sys.argv[1:] == ["adapter", "help"]:
+        print(reference_text())
+    else:
+        main(find(sys.argv[1]), sys.argv[2:])

@@ -10,10 +10,11 @@ from ringleader.node import MEMBERS, MEMBERS_LOCAL_FIRST, NODE
 
 
 class Client(ABC):
-    """A test client. One instance runs on each member, and one externally.
+    """A test client. One instance runs on each member, and one on an external host, which has no
+    server at localhost. Connect to node.CLIENT_HOSTS.
 
     It is created before the servers are up, so it must connect lazily. Methods must time out, and
-    report errors by raising a failure (see errors.py)."""
+    report errors by raising a failure, such as OSError or Failed."""
 
     @abstractmethod
     def write(self, number: int) -> str | None:

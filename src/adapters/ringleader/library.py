@@ -26,6 +26,7 @@ class Library:
         self.title = title or self.package
 
     def is_installed(self) -> bool:
+        """Returns true if the package exists, without importing it."""
         return importlib.util.find_spec(self.package) is not None
 
     def installed_version(self) -> str:
@@ -38,6 +39,7 @@ class Library:
 
     @cached_property
     def module(self) -> ModuleType:
+        """Imports the module. Its attributes are also available on this object."""
         # A run starts dozens of short processes. Scanning a driver's objects, which all stay
         # alive, would take a fifth of their CPU time.
         gc.disable()

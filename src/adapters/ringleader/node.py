@@ -13,11 +13,11 @@ from pathlib import Path
 from ringleader.errors import Refused, attempt
 
 NODE = os.getenv("NODE", "")  # also the host name
-IP = os.getenv("IP", "")
+IP = os.getenv("IP", "")  # its address at this start
 NUMBER = int(os.getenv("NUMBER", "0"))  # from 1
-KIND = os.getenv("KIND", "member")
-NODES = os.getenv("NODES", "").split()
-PEERS = os.getenv("PEERS", "").split()
+KIND = os.getenv("KIND", "member")  # or witness, monitor, arbiter or proxy
+NODES = os.getenv("NODES", "").split()  # all host names
+PEERS = os.getenv("PEERS", "").split()  # all but this one
 # The command-line letters of the nodes, followed by the unused letters.
 LETTERS = "ABCDEFGHIJ"[min(ord(os.getenv("FIRST_NODE", "A")) - ord("A"), 9) :]
 MEMBERS = os.getenv("MEMBERS", "").split() or NODES  # the nodes of the kind `member`
@@ -26,13 +26,13 @@ NODE_DIR = Path(os.getenv("NODE_DIR", "/nonexistent"))  # the node's disk; survi
 SHARED_DIR = Path(os.getenv("SHARED_DIR", "/nonexistent"))  # shared by all nodes; survives `wipe`
 RUN_DIR = Path("/run")  # cleared when the node goes down
 
-USE_SHORT_TIMEOUTS = os.getenv("TIMEOUTS") == "short"
+USE_SHORT_TIMEOUTS = os.getenv("TIMEOUTS") == "short"  # --timeouts short
 HAS_CLIENTS = os.getenv("HAS_CLIENTS") != "no"  # if not, the database belongs to the user
 # The run may use `readdress`. Without --config, configure the nodes as usual for containers.
 HAS_MOVABLE_ADDRESSES = os.getenv("MOVABLE_ADDRESSES") == "yes"
-IS_SINGLE_NODE = len(NODES) == 1
-IS_EXTERNAL_CLIENT = NODE == "external"
-MEMBERS_LOCAL_FIRST = sorted(MEMBERS, key=lambda member: member != NODE)
+IS_SINGLE_NODE = len(NODES) == 1  # only possible as a store
+IS_EXTERNAL_CLIENT = NODE == "external"  # this host runs a client, but no server
+MEMBERS_LOCAL_FIRST = sorted(MEMBERS, key=lambda member: member != NODE)  # this node first
 CLIENT_HOSTS = [NODE] if NODE in MEMBERS else MEMBERS  # the local server, if there is one
 
 
@@ -46,10 +46,12 @@ class Marker:
         return os.access(self.path, os.F_OK)
 
     def set(self) -> None:
+        """Creates the file."""
         if not self:
             self.path.touch()
 
     def clear(self) -> None:
+        """Removes the file, if it exists."""
         attempt(self.path.unlink)
 
 
@@ -58,8 +60,7 @@ SPARE = Marker(f"spare-{NODE}")  # the node is outside the cluster and runs no s
 
 
 def address_of(node: str) -> str:
-    """Returns the current address, even while `unresolve` hides the name from the servers. See
-    src/systems/node/resolver.h."""
+    """Returns the current address, even while `unresolve` hides the name from the servers."""
     try:
         return socket.gethostbyname(node)
     except socket.gaierror:

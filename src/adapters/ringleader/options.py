@@ -37,6 +37,7 @@ class Option(Generic[T]):
         return value
 
     def parse(self, text: str) -> bool | int | str:
+        """Returns the value for `text`, or raises UsageError."""
         if self.choices and text not in self.choices:
             expected = ", ".join(self.choices)
             raise UsageError(f"invalid option {self.name}={text}: the value is one of {expected}")

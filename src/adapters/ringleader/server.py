@@ -93,7 +93,7 @@ class Server:
     """A node's server process. `System.start()` ends with `return Server(...).run()`."""
 
     command: Command | Callable[[], Command]  # a callable is evaluated before each start
-    restart: str = "no"  # a key of RESTART_RULES; restarts are delayed by 1 s
+    restart: str = "no"  # or on-abort, on-failure or always, as in systemd; delayed by 1 s
     autostart: bool = True  # if false, the node is `exited` until start_server()
     final_statuses: Sequence[int] = ()  # like systemd's RestartPreventExitStatus=
     stop_signal: int | None = None  # the shutdown signal, if not SIGTERM
@@ -102,9 +102,9 @@ class Server:
     # the output and raises UsageError.
     config_error: str | Callable[[str], None] = ""
     settings: Mapping[str, Any] = field(default_factory=dict)  # values to redact from errors
-    on_start: Callable[[Process], object] | None = None
+    on_start: Callable[[Process], object] | None = None  # called after each start
     on_line: Callable[[str], object] | None = None  # called in another thread
-    on_exit: Callable[[], object] | None = None
+    on_exit: Callable[[], object] | None = None  # called after each exit
     popen: dict[str, Any] = field(default_factory=dict)  # keywords of subprocess.Popen()
 
     def __post_init__(self) -> None:

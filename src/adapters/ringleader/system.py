@@ -95,7 +95,7 @@ class System(ABC):
     __init__() to parse the files in `config` and to set attributes that depend on options. It also
     runs outside any node, so it must have no side effects."""
 
-    title: str
+    title: str  # the name in reports
     install = ""  # the install command; its `-p DIR` is also searched for programs
     libraries: Sequence[Library] = ()  # required Python modules
     # The programs that determine the version. A `programs` directory must contain at least one, and
@@ -103,7 +103,7 @@ class System(ABC):
     program_names: Sequence[str] = ()
     config_kinds: Sequence[FileKind] = ()  # formats for --config; the first match applies
     settings: Mapping[str, object] = {}  # treated like command-line settings
-    advice = Advice()
+    advice = Advice()  # printed after a failure
 
     # Operator actions that the system's manual requires, by `survey` fault, as in {"wipe":
     # "replace"}. Each runs on the targeted nodes right after the repair.
@@ -112,13 +112,13 @@ class System(ABC):
     preparations: Mapping[str, str] = {}
 
     # Cluster topology.
-    nodes = 3
-    minimum_nodes = 2
+    nodes = 3  # the default number
+    minimum_nodes = 2  # the fewest that can fail over
     store_nodes = ""  # supported sizes as a store, default first: "1 3 5" or "1+"
     kinds: Sequence[str] = ()  # non-member node kinds: witness, monitor or arbiter
     proxy: Proxy | None = None  # default configuration of `proxy` nodes
     voters: Sequence[str] = ()  # if not all nodes vote
-    has_many_leaders = False
+    has_many_leaders = False  # several primaries are normal
     quorum_kind = "majority"  # the consent that a leader needs: "majority", "store" or "none"
     preempts = False  # a preferred node takes the leadership back when it returns
     has_durable_terms = True  # terms never decrease, and each has at most one leader
@@ -145,10 +145,10 @@ class System(ABC):
 
     # Clients.
     driver: Library | str = ""  # the driver that client() uses; reported with each downtime
-    client_timeout_s: float = 1
-    has_external_client = True
-    has_lookup = False
-    stores_data = True
+    client_timeout_s: float = 1  # the timeout that client() gives it; only reported
+    has_external_client = True  # one more client runs on a host that has no server
+    has_lookup = False  # the client has lookup(), which finds stale reads
+    stores_data = True  # if false, writes only test availability, and are not read back
 
     programs = Option("", "a directory with another release's programs; or several, as in PATH")
     upgrade_to = Option(
@@ -374,6 +374,7 @@ class System(ABC):
 
     @classmethod
     def options(cls) -> list[Option[Any]]:
+        """Returns the attributes that are an Option."""
         return [value for value in cls._attributes().values() if isinstance(value, Option)]
 
     @classmethod

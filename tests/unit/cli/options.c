@@ -181,7 +181,7 @@ TEST(the_subject_is_specified_the_same_way_in_all_commands) {
                   "run leader-dies redis => run `leader-dies`, running `redis`\n"
                   "survey redis -q       => survey, running `redis`\n"
                   "test raft             => test, running `raft`\n"
-                  "new mine.py redis     => new `mine.py`, running `redis`\n"
+                  "new node redis        => new `node`, running `redis`\n"
                   "test -- redis --help  => help `redis`[...]\n");
 }
 
@@ -233,7 +233,7 @@ TEST(a_bad_command_line_is_rejected_with_the_reason) {
            "run x --seed           => [...]`--seed` needs a value[...]\n"
            "run x -n               => [...]`-n` needs a value[...]\n"
            "run                    => [...]`run` needs a scenario[...]\n"
-           "new a b                => [...]`b`; usage: ringleader new[...]\n"
+           "list a b               => [...]`b`; usage: ringleader list[...]\n"
            "test a                 => [...]`a` is not a system[...]\n"
            "run --keys k x         => [...]--keys is for [...], not for `run`[...]\n"
            "test --repeat 3        => [...]not for `test`[...]\n");

@@ -28,6 +28,7 @@
 #include "systems/adapters.h"
 #include "systems/node/scoped_options.h"
 #include "systems/subject/trace/system_setup.h"
+#include "systems/subject/session/adapter_reference.h"
 #include "systems/subject/session/config_files.h"
 #include "systems/subject/session/text_cache.h"
 #include "runtime/threads/buffer.h"
@@ -43,6 +44,7 @@ enum { SOURCE_BYTES_MAX = 256 << 10, VERB_OUTPUT_BYTES_MAX = 4 << 20 };
 /* ---- lookup ---- */
 
 const char *adapter_file_next_value(const char **at, const char *key) {
+    REQUIRE(adapter_is_key(key));
     const char *begin = text_temp("# %s: ", key);
     while (**at != '\0') {
         const char *line = *at;
@@ -81,18 +83,6 @@ enum err adapter_file_copy_value(const struct adapter_file *file, const char *ke
 
 void adapter_file_warn_misspelled_keys(const struct adapter_file *file) {
     /* Only warn, because the line may be an ordinary comment. */
-    static const char *const keys[] = {
-        "install",        "nodes",           "minimum-nodes",    "voters",
-        "failover",       "overlap",         "timeouts",         "client",
-        "ports",          "store-nodes",     "variables",        "cluster-variables",
-        "actions",        "manager",         "server",           "setup-steps",
-        "user",           "kinds",           "leaders",          "external-client",
-        "lookup",         "optional-target", "required-target",  "config",
-        "settings",       "check-options",   "client-timeout",   "stores-data",
-        "durable-terms",  "detector",        "detector-timeout", "replica",
-        "failover-retry", "quorum",          "preempts",         "cost",
-        "replica-status", "fixed-addresses"
-    };
     static bool has_warned;
     if (has_warned || file->is_class)
         return;
@@ -104,7 +94,7 @@ void adapter_file_warn_misspelled_keys(const struct adapter_file *file) {
         struct text typed = text_local(40);
         text_append_n(&typed, word, length);
 
-        const char *suggestion = text_closest_match(typed.data, keys, COUNT_OF(keys));
+        const char *suggestion = adapter_closest_key(typed.data);
         if (word[length] == ':' && suggestion != NULL &&
             adapter_file_value(file, suggestion)[0] == '\0' && !text_equal(typed.data, suggestion))
             print(stderr, "ringleader: warning: `# %s:` is only a comment; did you mean `# %s:`?\n",

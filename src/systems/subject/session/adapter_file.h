@@ -4,7 +4,7 @@
  *
  * An adapter describes itself with metadata lines such as "# system: etcd".  A script has these
  * lines at its top.  An adapter written as a class of the ringleader Python package prints them for
- * the verb `describe`.  See assets/manual/embedded.md.
+ * the verb `describe`.  adapter_reference.c lists the verbs and keys.
  */
 #pragma once
 
@@ -52,7 +52,8 @@ void adapter_file_from_builtin(const struct builtin *builtin, const char *comman
 enum err adapter_file_load(struct adapter_file *file, const struct program_config *programs,
                            uint8_t first_node, struct err_info *info);
 
-/* Returns the VALUE of the first metadata line "# KEY: VALUE", or "".  It is never freed. */
+/* Returns the VALUE of the first metadata line "# KEY: VALUE", or "".  It is never freed.
+ * Every `key` must be in the reference: see adapter_is_key(). */
 const char *adapter_file_value(const struct adapter_file *file, const char *key);
 /* Iterates over a repeated key.  Returns the next VALUE, or NULL at the end, and advances *at,
  * which must initially be adapter_file.metadata. */

@@ -11,15 +11,12 @@
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "systems/subject/session/adapter_file.h"
+#include "systems/subject/session/adapter_reference.h"
 #include "systems/subject/trace/operator_action.h"
 #include "systems/subject/trace/system_commands.h"
 #include "systems/subject/scenario/system_faults.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/system_setup.h"
-
-static const char reserved_verbs[] =
-    "describe help new settings version start agent state write read lookup manager "
-    "server " VERBS_ONCE " " VERB_CHECK_OPTIONS;
 
 /* Parses the action names under `key` into list[0, ACTION_LIST_BYTES). */
 static enum err read_names(const struct adapter_file *file, const char *key, char *list,
@@ -158,7 +155,7 @@ enum err adapter_verbs_read(const struct adapter_file *file, struct program_conf
 
     const struct action_names names = action_list_split(setup->actions);
     for (int i = 0; i < names.count; i++) {
-        if (action_is_listed(reserved_verbs, names.name[i]))
+        if (adapter_is_verb(names.name[i]))
             return adapter_file_reject(
                 file, "actions",
                 text_temp("`%s` is a reserved verb; choose another name for the action",

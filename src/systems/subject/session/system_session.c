@@ -22,6 +22,7 @@
 #include "systems/subject/session/machine_probe.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/session/adapter_file.h"
+#include "systems/subject/session/adapter_reference.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/operator_action.h"
 #include "systems/subject/trace/app.h"
@@ -273,6 +274,9 @@ static const struct catalog_alias aliases[] = {
 };
 
 static enum err find_help_text(const char *name, const char **out, struct err_info *info) {
+    if (text_equal(name, "adapter"))
+        return adapter_reference_text(out, info);
+
     const struct builtin *found = builtin_lookup(systems, name, strlen(name));
     if (found == NULL)
         found = builtin_lookup(stores, name, strlen(name));

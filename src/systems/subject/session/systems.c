@@ -242,7 +242,7 @@ static enum err choose_clients(const struct adapter_file *file, struct settings 
     if (setup->max_stale_us > 0 && !setup->has_lookups)
         return err_describe(info, ERR_USAGE,
                             "`max-stale` needs clients that read: the verb `lookup`, and --set "
-                            "lookup=yes (ringleader help embedded)");
+                            "lookup=yes (ringleader help adapter)");
 
     return ERR_NONE;
 }
