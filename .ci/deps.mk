@@ -16,7 +16,7 @@ ifneq ($(and $(MISSING_COMPILER),$(filter-out file,$(origin CC))),)
 $(error CC=$(CC) is not GCC 16 or Clang 22, or newer; without CC, make finds or installs one)
 endif
 MISSING := $(or $(strip $(MISSING_COMPILER) $(call missing_command,$(PKG_CONFIG))), \
-    $(foreach p,$(if $(NEEDS_FULL),$(PACKAGES) libxxhash,$(DASHBOARD_PACKAGES)) $(if $(TESTING),cmocka),$(call missing_library,$(p))))
+    $(foreach p,$(if $(NEEDS_FULL),$(PACKAGES) $(HEADER_PACKAGES),$(DASHBOARD_PACKAGES)) $(if $(TESTING),cmocka),$(call missing_library,$(p))))
 MISSING += $(if $(filter install,$(BUILDING)),$(call missing_command,lowdown))
 MISSING += $(if $(TESTING),$(call missing_command,prove) $(call missing_command,python3))
 MISSING += $(if $(filter test,$(BUILDING)),$(call missing_command,tmux))

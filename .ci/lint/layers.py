@@ -62,7 +62,7 @@ FULL_ONLY = re.compile(r"(harness|systems|logs|cli/full)/")
 LIBRARIES = {
     r"n?curses\.h|term\.h|ncursesw/.*": r"tui/terminal/.*\.c",
     r"xxhash\.h": r"harness/model_checker/search\.c",
-    r"zstd(_errors)?\.h": r"logs/.*",
+    r"archive(_entry)?\.h|zlib\.h": r"logs/read/stream\.c",
     r"pcre2\.h": r"(logs|systems)/.*",
     r"pthread\.h": r"(runtime|harness|systems|cli|web)/.*",
     r"getopt\.h": r"cli/.*",

@@ -118,8 +118,9 @@ struct facts {
     uint64_t damaged_lines;           /* lines that are truncated, too long or not text */
     const char *const *skipped_paths; /* files in a directory that are not logs */
     size_t skipped_count;
-    const char *skip_reason; /* for the first skipped file; follows its name in a message */
-    size_t broken_count;     /* archives that could not be fully decompressed */
-    const char *broken_path; /* the first such archive */
-    uint64_t broken_line_no; /* its last readable line */
+    const char *skip_reason;        /* for the first skipped file; follows its name in a message */
+    size_t broken_count;            /* archives that could not be fully decompressed */
+    const char *broken_path;        /* the first such archive */
+    uint64_t broken_line_no;        /* its last readable line */
+    const char *broken_member_path; /* instead, for a tar or zip archive: the last member found */
 };

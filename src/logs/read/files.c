@@ -1,91 +1,47 @@
-/* Reads files, directories and standard input.  zstd is linked; gzip, xz and bzip2 run as programs.
- */
+/* Reads files, directories, archives and standard input. */
 #include "logs/read/files.h"
 
 #include <dirent.h>
 #include <errno.h>
-#include <poll.h>
-#include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <sys/stat.h>
-#include <sys/types.h>
-#include <sys/wait.h>
 #include <unistd.h>
-#include <zstd.h>
-#include <zstd_errors.h>
 
 #include "core/base/error.h"
-#include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "logs/read/input.h"
 #include "logs/read/reader_state.h"
 #include "logs/read/slice.h"
+#include "logs/read/stream.h"
 #include "logs/read/string_pool.h"
 #include "runtime/io/lines.h"
 #include "runtime/threads/memory.h"
 
-/* The start of a trace file.  A trace reaches this reader only if it is compressed or inside a
- * directory. */
+/* The start of a trace file.  A trace reaches this reader only if it is compressed, or inside a
+ * directory or an archive. */
 #define TRACE_START "{\"type\":\"header\",\"v\":"
 
-/* Completes the message "waiting for ..." when a source is slow. */
-#define WAITING_FOR "more log data or end of input"
+/* Extensions of notes, tables and configuration files that are often stored next to logs. */
+#define OTHER_EXTENSIONS "md csv tsv html yml yaml toml ini conf cfg py sh ring logs "
 
-enum { CHUNK_BYTES = 32768, MAGIC_BYTES = 6, SNIFF_BYTES = 2048 };
-
-/* Limit on the decompression window, whose size the archive controls.  It is enough for `xz -9` and
- * `zstd -19`.  The windows of gzip and bzip2 are always small. */
-enum { WINDOW_LOG2_MAX = 26, WINDOW_MIB_MAX = 1 << (WINDOW_LOG2_MAX - 20) };
-
-struct file_source {
-    struct log_input *input;
-    int fd;
-    struct slice head;    /* already read from fd by the caller */
-    struct slice pending; /* the unconsumed part of `in` */
-    bool at_eof, has_delivered;
-    bool is_damaged;
-    char *in, *out; /* CHUNK_BYTES each; `out` is used only for decompression */
+enum {
+    MEMBERS_MAX = 10000,      /* of all archives together */
+    MEMBER_PATH_BYTES = 1024, /* a longer path is shortened */
 };
 
-/* Reads until self->pending holds `min_bytes` bytes or the source ends.  Uses self->head before the
- * descriptor. */
-static enum err fill(struct file_source *self, size_t min_bytes, struct err_info *info) {
-    struct slice *head = &self->head;
-    /* `pending` starts at `in` whenever a read happens, because callers request more than one byte
-     * only before consuming any. */
-    if (self->pending.length == 0)
-        self->pending.data = self->in;
+/* Where a file was found.  Only an archive that the user has named is unpacked, because one beside
+ * other logs is often a copy of them, which would count as further nodes. */
+enum place { PLACE_NAMED, PLACE_DIRECTORY, PLACE_ARCHIVE };
 
-    while (self->pending.length < min_bytes && !self->at_eof) {
-        char *to = self->in + self->pending.length;
-        const size_t space = CHUNK_BYTES - self->pending.length;
-        ssize_t got = (ssize_t)(head->length < space ? head->length : space);
-
-        if (got > 0) {
-            memcpy(to, head->data, (size_t)got);
-            *head = (struct slice){ head->data + got, head->length - (size_t)got };
-        } else {
-            got = lines_read_waiting(self->fd, to, space, WAITING_FOR);
-        }
-
-        if (got < 0)
-            return err_describe(info, ERR_READ, "cannot read %s: %s",
-                                text_excerpt(self->input->path, 400), strerror(errno));
-
-        self->pending.length += (size_t)got;
-        self->at_eof = got == 0;
-    }
-
-    return ERR_NONE;
+static bool has_extension(const char *path, const char *extensions) {
+    const char *dot = strrchr(path, '.');
+    return dot != NULL && slice_in_list(slice_of(dot + 1), extensions);
 }
 
-static void consume(struct file_source *self, size_t bytes) {
-    self->pending = (struct slice){ self->pending.data + bytes, self->pending.length - bytes };
-}
+/* ---- files that are not logs ----------------------------------------------------------------- */
 
 /* Rejects the input.  `reason` is copied, and follows the input's name in a message. */
 static enum err reject(struct log_input *input, const char *reason, struct err_info *info) {
@@ -93,303 +49,162 @@ static enum err reject(struct log_input *input, const char *reason, struct err_i
     return err_describe(info, ERR_TRACE, "%s %s", text_excerpt(input->path, 300), reason);
 }
 
-static enum err reject_large_window(struct log_input *input, struct err_info *info) {
-    const char *reason = text_temp("needs more than %d MiB of memory to decompress; if you trust "
-                                   "the file, decompress it first",
-                                   WINDOW_MIB_MAX);
-    return reject(input, reason, info);
+/* Records that `path` is not a log, with the reason, for the report. */
+static enum err skip(struct log_reader *self, const char *path, const char *reason) {
+    struct log_input *input = log_input_open(self, path);
+    input->rejection_reason = reason;
+    input->has_ended = true;
+    return ERR_NONE;
 }
 
-/* Returns the rejection message if `head` is the start of a multi-file archive, otherwise NULL. */
-static const char *archive_rejection(struct slice head) {
-#define UNPACK_IT " archive: extract it and pass the directory"
-    static const struct {
-        size_t offset;
-        const char *magic, *rejection;
-    } archives[] = { { 257, "ustar", "is a tar" UNPACK_IT },
-                     { 0, "PK\3\4", "is a zip" UNPACK_IT },
-                     { 0, "7z\xBC\xAF", "is a 7z" UNPACK_IT },
-                     { 0, "Rar!\x1A", "is a rar" UNPACK_IT } };
-#undef UNPACK_IT
-
-    for (size_t i = 0; i < COUNT_OF(archives); i++) {
-        const size_t offset = archives[i].offset, length = strlen(archives[i].magic);
-        /* In a tar header a NUL precedes the magic.  Plain text could contain "ustar" there by
-         * chance. */
-        if (head.length >= offset + length && (offset == 0 || head.data[offset - 1] == '\0') &&
-            memcmp(head.data + offset, archives[i].magic, length) == 0)
-            return archives[i].rejection;
-    }
-
-    return NULL;
-}
-
-/* Feeds decompressed bytes to the input, unless the first chunk shows that it is not a log. */
-static enum err deliver(struct file_source *self, struct slice bytes, struct err_info *info) {
-    struct log_input *input = self->input;
-    if (bytes.length == 0)
+/* Returns the error for a failure, which may be NULL.  Damage is no error, but rejects an input
+ * that has no data. */
+static enum err check_failure(struct log_input *input, const struct stream_failure *failure,
+                              bool has_data, struct err_info *info) {
+    if (failure == NULL)
         return ERR_NONE;
-    if (!self->has_delivered) {
-        /* Text has few control characters, and NULs only where a block was lost. */
-        const size_t length = bytes.length < SNIFF_BYTES ? bytes.length : SNIFF_BYTES;
-        size_t control_bytes = 0;
 
-        for (size_t i = 0; i < length; i++) {
-            const unsigned char c = (unsigned char)bytes.data[i];
-            /* A run of NULs counts once.  ESC (colours) and \a to \r are normal in text. */
-            if (c == '\0')
-                control_bytes += i > 0 && bytes.data[i - 1] != '\0';
-            else
-                control_bytes += c < ' ' && c != '\x1b' && (c < '\a' || c > '\r');
-        }
-
-        /* Tolerate two control bytes, plus one per 128 bytes. */
-        const char *rejection = archive_rejection(bytes);
-        if (rejection != NULL)
-            return reject(input, rejection, info);
-        if (control_bytes > 2 + length / 128)
-            return reject(input, "is not a log: it is not text", info);
-        if (bytes.length > strlen(TRACE_START) &&
-            memcmp(bytes.data, TRACE_START, strlen(TRACE_START)) == 0)
-            return reject(input,
-                          "is a trace: decompress it if necessary, and do not pass logs with it",
-                          info);
+    const char *path = text_excerpt(input->path, 300);
+    switch (failure->kind) {
+    case STREAM_UNREADABLE:
+        return err_describe(info, ERR_READ, "cannot read %s: %s", path, failure->detail);
+    case STREAM_NO_LIBRARY:
+        return err_describe(info, ERR_READ, "cannot unpack %s without libarchive: %s", path,
+                            failure->detail);
+    case STREAM_TOO_LARGE:
+        return reject(input,
+                      text_temp("needs more than %d MiB of memory to decompress; if you trust "
+                                "the file, decompress it first",
+                                STREAM_WINDOW_MIB_MAX),
+                      info);
+    case STREAM_NESTED:
+        return reject(input, "is compressed more than once: decompress it first", info);
+    case STREAM_DAMAGED:
+        if (!has_data)
+            (void)reject(input, text_temp("is damaged (%s)", failure->detail), info);
+        break;
     }
 
-    self->has_delivered = true;
-    return log_input_feed(input, bytes.data, bytes.length, info);
+    return ERR_NONE;
 }
 
-/* Decompresses the source into its input.  A damaged archive is read as far as it goes. */
-static enum err decompress_zstd(struct file_source *self, struct err_info *info) {
-    ZSTD_DCtx *context = memory_check(ZSTD_createDCtx());
-    (void)ZSTD_DCtx_setParameter(context, ZSTD_d_windowLogMax, WINDOW_LOG2_MAX);
-
-    enum err err = ERR_NONE;
-    size_t size_hint = 1; /* 0 at the end of a frame */
-    /* If the output buffer was `full` within a frame, zstd may hold more even without new input. */
-    for (bool full = false;
-         err == ERR_NONE && (self->pending.length > 0 || (full && size_hint > 0));) {
-        ZSTD_inBuffer in = { self->pending.data, self->pending.length, 0 };
-        ZSTD_outBuffer out = { self->out, CHUNK_BYTES, 0 };
-        size_hint = ZSTD_decompressStream(context, &out, &in);
-
-        if (ZSTD_isError(size_hint)) {
-            if (ZSTD_getErrorCode(size_hint) == ZSTD_error_memory_allocation)
-                out_of_memory();
-            if (ZSTD_getErrorCode(size_hint) == ZSTD_error_frameParameter_windowTooLarge)
-                err = reject_large_window(self->input, info);
-            break;
-        }
-
-        consume(self, in.pos);
-        full = out.pos == out.size;
-        err = deliver(self, (struct slice){ self->out, out.pos }, info);
-        if (err == ERR_NONE)
-            err = fill(self, 1, info);
+/* Returns why a file that begins with `start` is not a log, or NULL. */
+static const char *rejection_of(struct slice start) {
+    /* Text has few control characters, and NULs only where a block was lost. */
+    size_t control_bytes = 0;
+    for (size_t i = 0; i < start.length; i++) {
+        const unsigned char c = (unsigned char)start.data[i];
+        /* A run of NULs counts once.  ESC (colours) and \a to \r are normal in text. */
+        if (c == '\0')
+            control_bytes += i > 0 && start.data[i - 1] != '\0';
+        else
+            control_bytes += c < ' ' && c != '\x1b' && (c < '\a' || c > '\r');
     }
 
-    ZSTD_freeDCtx(context);
-    /* size_hint is nonzero after an error or in the middle of a frame. */
-    self->is_damaged = size_hint != 0;
-    return err;
-}
-
-/* ---- external decompressors ------------------------------------------------------------------ */
-
-/* Starts `PROGRAM -dc` with the socket as stdin and stdout and `errors` as stderr, and stores its
- * process id in `out`.  Returns 0 or an errno. */
-static int spawn(const char *program, int socket, int errors, pid_t *out) {
-    char name[8], option[] = "-dc";
-    char *const arguments[] = { name, option, NULL };
-    text_copy(name, sizeof name, program);
-
-    /* xz needs some memory beyond its window.  Without a locale, its errors are in English. */
-    char *const xz_environment[] = { text_temp("XZ_OPT=--memlimit=%dMiB", WINDOW_MIB_MAX + 2),
-                                     NULL };
-    char *const *environment = text_equal(program, "xz") ? xz_environment : environ;
-
-    posix_spawn_file_actions_t actions;
-    int error = posix_spawn_file_actions_init(&actions);
-    if (error != 0)
-        return error;
-
-    error = posix_spawn_file_actions_adddup2(&actions, socket, STDIN_FILENO);
-    if (error == 0)
-        error = posix_spawn_file_actions_adddup2(&actions, socket, STDOUT_FILENO);
-    if (error == 0)
-        error = posix_spawn_file_actions_adddup2(&actions, errors, STDERR_FILENO);
-    if (error == 0)
-        error = posix_spawnp(out, name, &actions, NULL, arguments, environment);
-
-    (void)posix_spawn_file_actions_destroy(&actions);
-    return error;
-}
-
-static enum err cannot_decompress(const char *path, struct err_info *info) {
-    return err_describe(info, ERR_NO_FD, "cannot decompress %s: %s", path, strerror(errno));
-}
-
-/* Pipes the source through a decompressor, alternating writes and reads so that neither blocks. */
-static enum err pipe_through(struct file_source *self, const char *program, int errors,
-                             struct err_info *info) {
-    const char *path = self->input->path;
-    int sockets[2], status = 0;
-    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, sockets) != 0)
-        return cannot_decompress(path, info);
-
-    pid_t child;
-    const int fd = sockets[0], error = spawn(program, sockets[1], errors, &child);
-    (void)close(sockets[1]);
-    enum err err = error == 0 ? ERR_NONE : ERR_READ;
-
-    for (bool sending = true; err == ERR_NONE;) {
-        struct pollfd wait = { .fd = fd, .events = sending ? POLLIN | POLLOUT : POLLIN };
-        if (poll(&wait, 1, -1) < 0 && errno != EINTR) {
-            err = err_describe(info, ERR_READ, "cannot read %s: %s", path, strerror(errno));
-        } else if ((wait.revents & ~POLLOUT) != 0) {
-            /* There is output, or the program has closed its end or failed. */
-            const ssize_t got = lines_read_waiting(fd, self->out, CHUNK_BYTES, WAITING_FOR);
-            if (got <= 0)
-                break;
-            err = deliver(self, (struct slice){ self->out, (size_t)got }, info);
-        }
-
-        if (err != ERR_NONE || (wait.revents & POLLOUT) == 0)
-            continue;
-
-        const ssize_t sent =
-            send(fd, self->pending.data, self->pending.length, MSG_DONTWAIT | MSG_NOSIGNAL);
-        const bool send_failed = sent < 0 && errno != EAGAIN && errno != EINTR;
-        if (sent > 0)
-            consume(self, (size_t)sent);
-
-        err = fill(self, 1, info);
-        /* At the end of the source, or if the program accepts no more, close its input and keep
-         * reading. */
-        sending = !send_failed && self->pending.length > 0;
-        if (!sending)
-            (void)shutdown(fd, SHUT_WR);
-    }
-
-    (void)close(fd);
-    if (error == ENOENT)
-        return err_describe(info, err, "%s is compressed with %s, which is not installed", path,
-                            program);
-    if (error != 0)
-        return err_describe(info, err, "cannot start %s for %s: %s", program, path,
-                            strerror(error));
-
-    while (waitpid(child, &status, 0) < 0 && errno == EINTR)
-        continue;
-    self->is_damaged = status != 0;
-    return err;
-}
-
-static enum err decompress_with(struct file_source *self, const char *program,
-                                struct err_info *info) {
-    int errors[2];
-    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0, errors) != 0)
-        return cannot_decompress(self->input->path, info);
-
-    enum err err = pipe_through(self, program, errors[1], info);
-
-    /* Only the error message distinguishes an oversized window from a damaged archive. */
-    char diagnostic[256] = "";
-    if (err == ERR_NONE && read(errors[0], diagnostic, sizeof diagnostic - 1) > 0 &&
-        strstr(diagnostic, "usage limit reached") != NULL)
-        err = reject_large_window(self->input, info);
-
-    (void)close(errors[0]);
-    (void)close(errors[1]);
-    return err;
-}
-
-/* Reads the whole source, detecting the compression from its magic bytes. */
-static enum err decompress(struct file_source *self, struct err_info *info) {
-    enum err err = fill(self, MAGIC_BYTES, info);
-    if (err != ERR_NONE)
-        return err;
-
-    char magic[MAGIC_BYTES + 1] = "";
-    memcpy(magic, self->in,
-           self->pending.length < MAGIC_BYTES ? self->pending.length : MAGIC_BYTES);
-    if (text_starts_with(magic, "\x28\xB5\x2F\xFD"))
-        return decompress_zstd(self, info);
-    if (text_starts_with(magic, "\x1F\x8B"))
-        return decompress_with(self, "gzip", info);
-    if (text_starts_with(magic, "\3757zXZ"))
-        return decompress_with(self, "xz", info);
-    if (text_starts_with(magic, "BZh") && is_digit(magic[3]))
-        return decompress_with(self, "bzip2", info);
-
-    while (err == ERR_NONE && self->pending.length > 0) {
-        err = deliver(self, self->pending, info);
-        consume(self, self->pending.length);
-        if (err == ERR_NONE)
-            err = fill(self, 1, info);
-    }
-
-    return err;
+    /* Tolerate two control bytes, plus one per 128 bytes. */
+    if (control_bytes > 2 + start.length / 128)
+        return "is not a log: it is not text";
+    if (start.length > strlen(TRACE_START) &&
+        memcmp(start.data, TRACE_START, strlen(TRACE_START)) == 0)
+        return "is a trace: decompress it if necessary, and do not pass logs with it";
+    return NULL;
 }
 
 /* ---- one file -------------------------------------------------------------------------------- */
 
-/* Extensions of notes, tables and configuration files that are often stored next to logs. */
-#define OTHER_EXTENSIONS "md csv tsv html yml yaml toml ini conf cfg py sh ring logs "
-
-static bool has_extension(const char *path, const char *extensions) {
-    const char *dot = strrchr(path, '.');
-    return dot != NULL && slice_in_list(slice_of(dot + 1), extensions);
+static struct log_input *open_input(struct log_reader *self, const char *path, int64_t modified_s) {
+    struct log_input *input = log_input_open(self, path);
+    /* The mtime is used to guess missing years.  Some archives set it to 1970, so accept only 2001
+     * to 2191. */
+    if (modified_s > INT64_C(1000000000) && modified_s < INT64_C(7000000000))
+        input->modified_us = modified_s * US_PER_S;
+    /* A file that is not named like a log counts only if some line matches a rule. */
+    input->needs_facts = has_extension(path, OTHER_EXTENSIONS);
+    return input;
 }
 
-enum err log_files_read_descriptor(struct log_reader *self, const char *path, int fd,
-                                   const char *head, size_t head_bytes, struct err_info *info) {
+/* Feeds the stream to the input, as far as it goes. */
+static enum err read_text(struct log_input *input, struct stream *stream, struct err_info *info) {
+    struct slice bytes = stream_read(stream);
+    const bool has_data = bytes.length > 0;
+    const char *rejection = rejection_of(bytes);
+    if (rejection != NULL)
+        return reject(input, rejection, info);
+
+    for (; bytes.length > 0; bytes = stream_read(stream)) {
+        const enum err err = log_input_feed(input, bytes.data, bytes.length, info);
+        if (err != ERR_NONE)
+            return err;
+    }
+
+    /* Count the damage once.  If there is an unfinished last line, log_input_end() counts it as
+     * truncated. */
+    input->is_broken = stream_failure(stream) != NULL;
+    if (input->is_broken && input->partial.count > 0)
+        input->partial_is_truncated = true;
+    else if (input->is_broken)
+        input->damaged_lines++;
+    return check_failure(input, stream_failure(stream), has_data, info);
+}
+
+static enum err read_archive(struct log_input *input, struct stream *stream, struct err_info *info);
+
+/* Reads a file, which may be compressed, and ends its input. */
+static enum err read_stream(struct log_input *input, struct stream *file, enum place place,
+                            struct err_info *info) {
+    const char *name = "";
+    struct stream *content =
+        stream_detect(file, &name) == STREAM_COMPRESSED ? stream_unpack(file) : file;
+    const enum stream_format format = stream_detect(content, &name);
+
+    enum err err;
+    if (format == STREAM_PLAIN)
+        err = read_text(input, content, info);
+    else if (format == STREAM_COMPRESSED)
+        err = check_failure(input, &(struct stream_failure){ .kind = STREAM_NESTED }, false, info);
+    else if (format == STREAM_UNSUPPORTED_ARCHIVE)
+        err = reject(input, text_temp("is a %s archive: extract it and pass the directory", name),
+                     info);
+    else if (place == PLACE_DIRECTORY)
+        err = reject(input, text_temp("is a %s archive: pass it by its name", name), info);
+    else if (place == PLACE_ARCHIVE)
+        err = reject(input, text_temp("is a %s archive inside another: extract it first", name),
+                     info);
+    else
+        err = read_archive(input, content, info);
+
+    if (content != file)
+        stream_close(content);
+    log_input_end(input);
+    /* A rejected file among others is only skipped. */
+    return err == ERR_TRACE && place != PLACE_NAMED ? ERR_NONE : err;
+}
+
+static enum err read_descriptor(struct log_reader *self, const char *path, int fd,
+                                struct slice head, enum place place, struct err_info *info) {
     struct stat file;
-    const bool is_file = fstat(fd, &file) == 0 && S_ISREG(file.st_mode);
-    for (size_t i = 0; is_file && i < self->inputs.count; i++) { /* read each file only once */
+    if (fstat(fd, &file) != 0 || !S_ISREG(file.st_mode))
+        file = (struct stat){};
+    for (size_t i = 0; file.st_ino != 0 && i < self->inputs.count;
+         i++) { /* read each file only once */
         const struct log_input *known = self->inputs.data[i];
         if (known->inode == file.st_ino && known->device == file.st_dev)
             return ERR_NONE;
     }
 
-    struct log_input *input = log_input_open(self, path);
-    char *chunks = xmalloc(2 * (size_t)CHUNK_BYTES);
-    if (is_file) {
-        /* The mtime is used to guess missing years.  Some archives set it to 1970, so accept only
-         * 2001 to 2191. */
-        const bool is_plausible =
-            file.st_mtime > INT64_C(1000000000) && file.st_mtime < INT64_C(7000000000);
-        input->modified_us = is_plausible ? file.st_mtime * US_PER_S : 0;
-        input->device = file.st_dev;
-        input->inode = file.st_ino;
-    }
+    struct log_input *input = open_input(self, path, file.st_mtime);
+    input->device = file.st_dev;
+    input->inode = file.st_ino;
 
-    /* A file that is not named like a log counts only if some line matches a rule. */
-    input->needs_facts = has_extension(path, OTHER_EXTENSIONS);
-    struct file_source source = { input, fd, .head = { head, head_bytes }, .in = chunks,
-                                  .out = chunks + CHUNK_BYTES };
-    const enum err err = decompress(&source, info);
-    free(chunks);
+    struct stream *stream = stream_open(fd, head);
+    const enum err err = read_stream(input, stream, place, info);
+    stream_close(stream);
+    return err;
+}
 
-    if (err != ERR_NONE) {
-        /* The rest of the directory is still read, so flush the buffers of a rejected input. */
-        log_input_end(input);
-        return err;
-    }
-
-    if (source.is_damaged && !source.has_delivered)
-        input->rejection_reason = "is a damaged archive";
-    input->is_broken = source.is_damaged;
-    /* Count the damage once.  If there is an unfinished last line, log_input_end() counts it as
-     * truncated. */
-    if (source.is_damaged && input->partial.count > 0)
-        input->partial_is_truncated = true;
-    else if (source.is_damaged)
-        input->damaged_lines++;
-
-    log_input_end(input);
-    return ERR_NONE;
+enum err log_files_read_descriptor(struct log_reader *self, const char *path, int fd,
+                                   const char *head, size_t head_bytes, struct err_info *info) {
+    return read_descriptor(self, path, fd, (struct slice){ head, head_bytes }, PLACE_NAMED, info);
 }
 
 static enum err cannot_open(const char *path, struct err_info *info) {
@@ -399,24 +214,125 @@ static enum err cannot_open(const char *path, struct err_info *info) {
                         strerror(errno));
 }
 
-static enum err read_file(struct log_reader *self, const char *path, struct err_info *info) {
+static enum err read_file(struct log_reader *self, const char *path, enum place place,
+                          struct err_info *info) {
     const int fd = lines_open_waiting(path);
     if (fd < 0)
         return cannot_open(path, info);
-    const enum err err = log_files_read_descriptor(self, path, fd, NULL, 0, info);
+    const enum err err = read_descriptor(self, path, fd, (struct slice){}, place, info);
     (void)close(fd);
     return err;
 }
 
-/* ---- directories ---- */
+/* ---- archives -------------------------------------------------------------------------------- */
 
-/* Records that `path` is not a log, with the reason, for the report. */
-static enum err skip(struct log_reader *self, const char *path, const char *reason) {
-    struct log_input *input = log_input_open(self, path);
-    input->rejection_reason = reason;
-    input->has_ended = true;
-    return ERR_NONE;
+/* Appends a slash and each component of a member's name, except "." and "..".  Returns false if one
+ * is hidden, as in a/.git/HEAD. */
+static bool append_member_name(struct text *out, const char *name) {
+    while (*name != '\0') {
+        const size_t length = strcspn(name, "/"), dots = strspn(name, ".");
+        if (dots > 0 && dots < length)
+            return false;
+        if (dots == 0 && length > 0)
+            text_appendf(out, "/%.*s", (int)length, name);
+        name += length + (name[length] == '/');
+    }
+
+    return true;
 }
+
+/* Returns the path that names the node of a member: db1/etcd.log for the name "/etcd.log" or
+ * "/db1/etcd.log" in db1.tar.gz. */
+static const char *extracted_path(const struct log_input *archive, const char *name) {
+    const char *slash = strrchr(archive->path, '/'),
+               *base = slash != NULL ? slash + 1 : archive->path;
+    const char *end = strchr(base, '\0');
+    for (const char *dot;
+         (dot = memrchr(base, '.', (size_t)(end - base))) != NULL &&
+         slice_in_list(slice_between(dot + 1, end), "tar tgz txz tbz2 tzst zip gz xz bz2 zst ");)
+        end = dot;
+
+    const size_t length = (size_t)(end - base);
+    if (*name == '/' && strncmp(name + 1, base, length) == 0 && name[1 + length] == '/')
+        name += 1 + length;
+
+    struct text path = text_local(MEMBER_PATH_BYTES);
+    text_appendf(&path, "%.*s%s", (int)(end - archive->path), archive->path, name);
+    return pool_intern(&archive->reader->pool, slice_of(path.data));
+}
+
+/* Like read_entry(), for the current member of `members`. */
+static enum err read_member(const struct log_input *archive, struct stream *members,
+                            const struct archive_member *member, struct err_info *info) {
+    struct log_reader *self = archive->reader;
+    struct text path = text_local(MEMBER_PATH_BYTES);
+    text_appendf(&path, "%s", archive->path);
+    const char *name = path.data + path.length;
+    if (member->type == MEMBER_DIRECTORY || !append_member_name(&path, member->name))
+        return ERR_NONE;
+
+    if (++self->member_count > MEMBERS_MAX)
+        return err_describe(
+            info, ERR_BUDGET,
+            "at %s, the archives exceed %d files: pass only the logs of one cluster",
+            text_excerpt(archive->path, 300), MEMBERS_MAX);
+    if (has_extension(path.data, OTHER_EXTENSIONS))
+        return skip(self, path.data, "is not a log");
+    if (member->type != MEMBER_FILE)
+        return skip(self, path.data,
+                    member->type == MEMBER_LINK ? "is a link" : "is not a regular file");
+    if (member->is_encrypted)
+        return err_describe(info, ERR_TRACE,
+                            "%s is encrypted: extract the archive and pass the directory",
+                            text_excerpt(path.data, 300));
+
+    struct log_input *input = open_input(self, path.data, member->modified_s);
+    input->naming_path = extracted_path(archive, name);
+    return read_stream(input, members, PLACE_ARCHIVE, info);
+}
+
+/* The order of read_dir(), in which a/z comes before a.log. */
+static int by_path(const void *left, const void *right) {
+    const unsigned char *a = (const unsigned char *)(*(struct log_input *const *)left)->path,
+                        *b = (const unsigned char *)(*(struct log_input *const *)right)->path;
+    for (; *a == *b && *a != '\0'; a++)
+        b++;
+    return compare(*a == '/' ? 1 : *a, *b == '/' ? 1 : *b);
+}
+
+/* Adds an input for each member.  `input`, the last one so far, is the archive's own. */
+static enum err read_archive(struct log_input *input, struct stream *stream,
+                             struct err_info *info) {
+    struct log_reader *self = input->reader;
+    const size_t first = self->inputs.count;
+    struct stream *members = stream_unpack(stream);
+    enum err err = ERR_NONE;
+    for (struct archive_member member; err == ERR_NONE && stream_next_member(members, &member);)
+        err = read_member(input, members, &member, info);
+
+    input->is_unpacked = self->inputs.count > first;
+    input->rejection_reason = "is an archive without logs";
+    const struct stream_failure *failure = stream_failure(members);
+    if (err == ERR_NONE)
+        err = check_failure(input, failure, input->is_unpacked, info);
+
+    /* The damage may hide further members, so it is reported for the archive. */
+    if (failure != NULL && input->is_unpacked) {
+        struct log_input *last = self->inputs.data[self->inputs.count - 1];
+        last->is_broken = false;
+        if (self->facts.broken_count++ == 0) {
+            self->facts.broken_path = input->path;
+            self->facts.broken_member_path = last->path;
+        }
+    }
+
+    stream_close(members);
+    qsort(self->inputs.data + first, self->inputs.count - first, sizeof(struct log_input *),
+          by_path);
+    return err;
+}
+
+/* ---- directories ---- */
 
 static int is_visible(const struct dirent *entry) {
     return entry->d_name[0] != '.';
@@ -442,10 +358,7 @@ static enum err read_entry(struct log_reader *self, const char *path, struct err
         return skip(self, path, "is a link to a directory");
     if (!S_ISREG(file.st_mode))
         return skip(self, path, "is not a regular file");
-
-    /* After ERR_TRACE, the input is already marked as rejected. */
-    const enum err err = read_file(self, path, info);
-    return err == ERR_TRACE ? ERR_NONE : err;
+    return read_file(self, path, PLACE_DIRECTORY, info);
 }
 
 /* Reads all logs under a directory recursively, in name order. */
@@ -478,7 +391,7 @@ enum err log_files_read(struct log_reader *self, const char *path, struct err_in
 
     struct stat file;
     if (stat(path, &file) != 0 || !S_ISDIR(file.st_mode))
-        return read_file(self, path, info);
+        return read_file(self, path, PLACE_NAMED, info);
 
     const size_t before = self->inputs.count;
     const enum err err = read_dir(self, path, info);

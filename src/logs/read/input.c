@@ -449,7 +449,7 @@ void log_input_end(struct log_input *self) {
 struct log_input *log_input_open(struct log_reader *self, const char *path) {
     struct log_input *input = xcalloc(1, sizeof *input);
     input->reader = self;
-    input->path = pool_intern(&self->pool, slice_of(path));
+    input->path = input->naming_path = pool_intern(&self->pool, slice_of(path));
     input->tail_file = "";
     list_add(&self->inputs, input);
     return input;

@@ -93,9 +93,11 @@ enum err log_reader_check_has_logs(const struct log_reader *self, struct err_inf
     if (count == 0)
         return err_describe(info, ERR_TRACE, "no logs found");
 
-    return err_describe(info, ERR_TRACE, "%s %s%s", text_excerpt(self->inputs.data[0]->path, 300),
-                        rejection_reason(self->inputs.data[0]),
-                        count > 1 ? ", and no other file is a log" : "");
+    const size_t first = self->inputs.data[0]->is_unpacked;
+    return err_describe(info, ERR_TRACE, "%s %s%s",
+                        text_excerpt(self->inputs.data[first]->path, 300),
+                        rejection_reason(self->inputs.data[first]),
+                        count > first + 1 ? ", and no other file is a log" : "");
 }
 
 /* ---- names ----------------------------------------------------------------------------------- */
@@ -323,7 +325,7 @@ static const char **make_stems(struct log_reader *self) {
     for (size_t i = 0; i < inputs; i++) {
         const struct log_input *input = self->inputs.data[i];
         if (rejection_reason(input) == NULL)
-            found[count++] = input->path;
+            found[count++] = input->naming_path;
     }
 
     replace_with_stems(self, found, count);
@@ -344,7 +346,7 @@ const struct facts *log_reader_finish(struct log_reader *self) {
 
     for (size_t i = 0; i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.data[i];
-        if (stems[i] == NULL) {
+        if (stems[i] == NULL && !input->is_unpacked) {
             if (self->skipped_paths.count == 0)
                 self->facts.skip_reason = rejection_reason(input);
             list_add(&self->skipped_paths, input->path);

@@ -1,6 +1,7 @@
 /* Internal state of the log reader and its inputs.  The bytes of a log pass through
  *
- *     files.c -> input.c -> line.c, record.c, timestamp.c, date_state.c, matcher.c -> builder.c
+ *     stream.c -> files.c -> input.c -> line.c, record.c, timestamp.c, date_state.c, matcher.c ->
+ * builder.c
  *
  * and log_reader.c, which owns all inputs, assembles `struct facts` from them.
  */
@@ -40,9 +41,10 @@ struct split_line {
 
 struct log_input {
     struct log_reader *reader;
-    const char *path;
-    int64_t modified_us; /* the file's mtime; 0 for a stream */
-    dev_t device;        /* with `inode`, identifies the file; 0 for a stream */
+    const char *path;        /* of an archive's member: ARCHIVE/NAME */
+    const char *naming_path; /* for stems.h: `path`, or where a member would be extracted */
+    int64_t modified_us;     /* the file's mtime; 0 for a stream */
+    dev_t device;            /* with `inode`, identifies the file; 0 for a stream */
     ino_t inode;
     LIST(struct origin) origins;
     size_t last_origin;
@@ -60,6 +62,7 @@ struct log_input {
     bool has_nul, has_escape; /* seen in the input so far; if not, lines are not scanned for them */
     bool has_facts;
     bool is_broken;   /* an archive that could not be fully decompressed */
+    bool is_unpacked; /* a tar or zip archive whose members are the next inputs */
     bool needs_facts; /* not named like a log, so it only counts if it has facts */
     /* Why the input is not a log, or NULL.  In a message, it follows the input's name. */
     const char *rejection_reason;
@@ -71,8 +74,8 @@ struct log_reader {
     struct line_buffers *buffers;
     struct pool pool;
     LIST(struct log_input *) inputs;
-    size_t origin_count, fact_count; /* totals of all inputs */
-    LIST(struct fact) matches;       /* of the current line */
+    size_t origin_count, fact_count, member_count; /* totals of all inputs */
+    LIST(struct fact) matches;                     /* of the current line */
     LIST(struct slice) matched_text; /* the matched part of the line, for each of `matches` */
     /* The result of log_reader_finish(). */
     struct facts facts;

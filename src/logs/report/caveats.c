@@ -195,10 +195,13 @@ size_t caveats_add(struct document *out, const struct log_formatter *formatter, 
     const struct facts *facts = analysis->facts;
     struct caveats self = { out, formatter, analysis, .limit = limit };
     if (facts->broken_count > 0)
-        add_caveat(&self, "%s is damaged, and was read only to line %llu%s.",
-                   log_format_path(formatter, facts->broken_path),
-                   (unsigned long long)facts->broken_line_no,
-                   facts->broken_count > 1 ? "; other archives are damaged too" : "");
+        add_caveat(
+            &self, "%s is damaged, and was read only %s%s.",
+            log_format_path(formatter, facts->broken_path),
+            facts->broken_member_path != NULL
+                ? text_temp("as far as %s", log_format_path(formatter, facts->broken_member_path))
+                : text_temp("to line %llu", (unsigned long long)facts->broken_line_no),
+            facts->broken_count > 1 ? "; other archives are damaged too" : "");
 
     add_node_caveats(&self);
     add_selection_caveats(&self);

@@ -83,6 +83,13 @@ enum err file_type_peek(struct lines *file, const char *path, enum file_type *ou
     if (file->unread.end >= 3 && memcmp(at, BYTE_ORDER_MARK, 3) == 0)
         at += 3;
 
+    /* The header of a tar or zip archive has a NUL, and its members may be of any type. */
+    const char *nul = at < end && *at != '{' ? memchr(at, '\0', (size_t)(end - at)) : NULL;
+    if (nul != NULL && nul > at && memchr(at, '\n', (size_t)(nul - at)) == NULL) {
+        *out = FILE_TYPE_OTHER;
+        return ERR_NONE;
+    }
+
     if (has_results(at, (size_t)(end - at))) {
         *out = FILE_TYPE_RESULTS;
         return ERR_NONE;

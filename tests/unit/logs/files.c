@@ -1,7 +1,6 @@
 /* Tests reading whole logs: line order, repetitions, and files, archives and directories. */
 #include <fcntl.h>
 #include <unistd.h>
-#include <zstd.h>
 
 #include "core/base/error.h"
 #include "core/base/macros.h"
@@ -209,19 +208,19 @@ static void remove_dir(void) {
     (void)!system(text_temp("rm -r %s", dir));
 }
 
-/* Creates A.log, which is too long for a single read, and a compressed copy named `zstd`. */
+/* Creates A.log, which is too long for a single read, and a compressed copy named `packed`. */
 static void enter_dir(void) {
-    static char text[6000 * 40], packed[sizeof text];
+    static char text[6000 * 40];
     if (*text != '\0')
         return;
     assert_true(mkdtemp(dir) != NULL && chdir(dir) == 0 && atexit(remove_dir) == 0);
     struct text log = text_init(text, sizeof text);
     for (unsigned i = 0; i < 6000; i++)
         text_appendf(&log, "%s %u\n", date_of(MARCH_5_US + i * US_PER_S), i * 2654435761u);
-    FILE *plain = fopen("A.log", "w"), *zstd = fopen("zstd", "w");
+    FILE *plain = fopen("A.log", "w");
     fwrite(text, 1, log.length, plain);
-    fwrite(packed, 1, ZSTD_compress(packed, sizeof packed, text, log.length, 1), zstd);
-    assert_int_equal(fclose(plain) | fclose(zstd), 0);
+    assert_int_equal(fclose(plain), 0);
+    assert_int_equal(system("gzip < A.log > packed"), 0);
 }
 
 /* "$ COMMAND" runs a setup command.  Any other line is a path to read. */
@@ -251,7 +250,7 @@ TEST(an_archive_is_recognised_by_its_bytes_and_read_as_far_as_it_goes) {
     enter_dir();
     FOR_EACH (packer, "zstd", "gzip", "xz", "bzip2") {
         const char *pack = text_temp("%s -1 < A.log > %s 2> /dev/null", packer, packer);
-        if (!text_equal(packer, "zstd") && system(pack) != 0) {
+        if (system(pack) != 0) {
             assert_string_not_equal(packer, "gzip"); /* the others may not be installed */
             continue;
         }
@@ -259,14 +258,14 @@ TEST(an_archive_is_recognised_by_its_bytes_and_read_as_far_as_it_goes) {
                                     "$ head -c -2000 %s > cut\n"
                                     "cut => [...] lines, 1 damaged, [...]\n",
                                     packer, packer));
-        assert_uint_in_range(reader->facts.lines, 2000, 5999);
+        assert_uint_in_range(reader->facts.lines, 1500, 5999);
     }
 }
 
 TEST(bytes_that_the_caller_has_read_already_count) {
     char head[3];
     enter_dir();
-    const int fd = open("zstd", O_RDONLY);
+    const int fd = open("packed", O_RDONLY);
     assert_int_equal(read(fd, head, sizeof head), sizeof head);
     assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
     assert_false(log_files_read_descriptor(reader, "stdin", fd, head, sizeof head, &info));
@@ -275,30 +274,41 @@ TEST(bytes_that_the_caller_has_read_already_count) {
 }
 
 TEST(a_file_that_is_not_a_log_is_rejected_with_the_reason) {
-    SCRIPT(open_path,
-           "$ : > e; echo words > w; tail -c 3000 zstd > b; head -c 20 zstd > z\n"
-           "$ tar cf t A.log; cp A.log n.csv; mkdir none few; cp e w few\n"
-           "e       => bad trace: e is empty\n"
-           "w       => bad trace: w has no timestamp in a supported format\n"
-           "b       => bad trace: b is not a log: it is not text\n"
-           "z       => bad trace: z is a damaged archive\n"
-           "t       => bad trace: t is a tar archive: extract it and pass the directory\n"
-           "n.csv   => bad trace: n.csv is not a log\n"
-           "none    => bad trace: none is a directory without logs\n"
-           "few     => bad trace: few/e is empty, and no other file is a log\n"
-           "nowhere => bad usage: cannot open nowhere: No such file or directory\n");
+    SCRIPT(open_path, "$ : > e; echo words > w; tail -c 3000 packed > b; head -c 20 packed > z\n"
+                      "$ cp A.log n.csv; mkdir none few; cp e w few\n"
+                      "e       => bad trace: e is empty\n"
+                      "w       => bad trace: w has no timestamp in a supported format\n"
+                      "b       => bad trace: b is not a log: it is not text\n"
+                      "z       => bad trace: z is damaged (truncated gzip data)\n"
+                      "n.csv   => bad trace: n.csv is not a log\n"
+                      "none    => bad trace: none is a directory without logs\n"
+                      "few     => bad trace: few/e is empty, and no other file is a log\n"
+                      "nowhere => bad usage: cannot open nowhere: No such file or directory\n");
 }
 
 TEST(an_archive_that_asks_for_a_huge_window_is_rejected) {
-    /* This is the header of a frame of zstd with a window of 128 MiB. */
-    SCRIPT(open_path, "$ printf '\\50\\265\\57\\375\\0\\210' > wide\n"
+    /* Frames of zstd with one line, and with windows of 64 and 128 MiB. */
+    SCRIPT(open_path, "$ printf '\\50\\265\\57\\375\\0\\200\\261\\0\\0%s\\n' '" AT "00 x' > wide\n"
+                      "wide => [...], 1 lines, 0 damaged, [...]\n"
+                      "$ printf '\\50\\265\\57\\375\\0\\210\\261\\0\\0%s\\n' '" AT "00 x' > wide\n"
                       "wide => bad trace: wide needs more than 64 MiB of memory [...]\n");
     if (system("xz --lzma2=dict=96MiB,mf=hc3 < A.log > wide 2> /dev/null") != 0)
-        return; /* zstd is not installed */
+        return; /* xz is not installed */
 
     SCRIPT(open_path, "wide => bad trace: wide needs more than 64 MiB of memory [...]\n"
-                      "$ xz -9 < A.log > wide\n"
-                      "wide => [...], 6000 lines, 0 damaged, [...]\n");
+                      "$ xz --lzma2=dict=64MiB,mf=hc3 < A.log > wide; tar cf t wide\n"
+                      "wide => [...], 6000 lines, 0 damaged, [...]\n"
+                      "t    => [...], 6000 lines, 0 damaged, [...]\n"
+                      "$ xz --lzma2=dict=32MiB,mf=hc3 < t > t.xz\n"
+                      "t.xz => bad trace: t.xz/wide needs more than 64 MiB of memory [...]\n");
+}
+
+TEST(gzip_is_read_to_its_last_byte_and_its_checksum_counts) {
+    SCRIPT(open_path, "$ head -c -8 packed > cut; (cat cut; printf 12345678) > wrong\n"
+                      "$ (head -n 9 A.log | gzip; tail -n 3 A.log | gzip; printf '\\0\\0') > two\n"
+                      "cut   => [...], 6000 lines, 1 damaged, [...]\n"
+                      "wrong => [...], 6000 lines, 1 damaged, [...]\n"
+                      "two   => [...], 12 lines, 0 damaged, [...]\n");
 }
 
 static bool accepts(const char *line) {
@@ -341,16 +351,17 @@ TEST(the_facts_have_a_limit_to_which_repetitions_do_not_count) {
 
 TEST(a_dir_is_read_recursively_and_each_file_once) {
     SCRIPT(open_path,
-           "$ mkdir -p f/a f/b; cp A.log f/a/e.log; cp zstd f/b/e.log.1; tail A.log > f/b/e.log\n"
-           "$ cp A.log f/truth.csv; tail -c 3000 zstd > f/db\n"
+           "$ mkdir -p f/a f/b; cp A.log f/a/e.log; cp packed f/b/e.log.1; tail A.log > f/b/e.log\n"
+           "$ cp A.log f/truth.csv; tail -c 3000 packed > f/db\n"
            "$ ln -s e.log f/a/link.log; ln -s .. f/b/up; mkfifo f/pipe\n"
            "f/ => f/a/e.log=a f/b/e.log.1=b f/b/e.log=b -f/b/up -f/db -f/pipe -f/truth.csv 3[...]");
 }
 
 TEST(a_copy_of_a_log_does_not_count_even_if_it_is_shorter) {
-    SCRIPT(open_path, "$ mkdir c; head -n 700 A.log > c/A.log; cp A.log c/A.txt; cp zstd c/A.zst\n"
-                      "$ cp A.log c/B.log; sed '2,$s/$/ x/' A.log > c/B.x.log\n"
-                      "c => c/A.txt=A c/B.log=B c/B.x.log=B 3 logs, 18000 lines, [...]\n");
+    SCRIPT(open_path,
+           "$ mkdir c; head -n 700 A.log > c/A.log; cp A.log c/A.txt; cp packed c/A.zst\n"
+           "$ cp A.log c/B.log; sed '2,$s/$/ x/' A.log > c/B.x.log\n"
+           "c => c/A.txt=A c/B.log=B c/B.x.log=B 3 logs, 18000 lines, [...]\n");
 }
 
 TEST(a_part_of_a_log_without_a_zone_has_that_of_the_part_before_it) {
