@@ -11,6 +11,7 @@ pthread_(cancel|kill|detach|exit) | - | end a thread by its wake descriptor and 
 (strn?cpy|strn?cat|v?sprintf|gets|stpcpy) | - | core/base/text.h
 v?snprintf | src/core/base/(text|require)[.]c | it truncates silently: text_format() or text_format_exact()
 (s?rand|rand_r|s?random|[dejlmn]rand48|arc4random[a-z_]*) | - | core/base/rng.h is the only source of random numbers
+(malloc|calloc|realloc|strn?dup|open_memstream) | src/runtime/threads/memory[.]c | the functions of runtime/threads/memory.h cannot fail
 alloca | - | everything is bounded: an array with a _MAX
 signal | - | sigaction
 u?sleep | - | wait in poll, with a deadline

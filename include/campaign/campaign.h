@@ -123,7 +123,7 @@ struct campaign_limits {
 void campaign_execute(struct campaign *campaign, const struct campaign_limits *limits);
 
 /* Executes one run synchronously, with scratch files, and prints its error.  Uses only
- * self->execute.  Returns the run, which the caller must release, or NULL if out of memory. */
+ * self->execute.  Returns the run, which the caller must release. */
 struct campaign_run *campaign_execute_one(const struct campaign *self, const struct run_spec *spec);
 
 /* Reference counting: a retained run and its scratch files stay valid after on_result() returns.
@@ -132,5 +132,5 @@ struct campaign_run *campaign_run_retain(struct campaign_run *run);
 void campaign_run_release(struct campaign_run *run);
 
 /* Ensures that run->scratch holds the trace of a finished run.  A simulated run is executed again
- * to produce it, so its campaign must still exist.  Errors: ERR_WRITE, ERR_NO_MEMORY. */
+ * to produce it, so its campaign must still exist.  Errors: ERR_WRITE. */
 enum err campaign_run_ensure_trace(struct campaign_run *run, struct err_info *info);

@@ -66,8 +66,7 @@ enum err reporter_trace_path(const struct reporter_request *request, const char 
 /* Prints the text that precedes the entries, if any.  Set results.total first. */
 void reporter_print_header(struct reporter *self);
 
-/* Prints a completed entry and saves the requested files of its run.  `entry` and `run` may be
- * NULL. */
+/* Prints a completed entry and saves the requested files of its run.  `run` may be NULL. */
 void reporter_add(struct reporter *self, struct entry *entry, struct campaign_run *run);
 
 /* Finalizes, writes and frees the results.  Returns the command's exit code. */

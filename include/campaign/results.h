@@ -2,13 +2,11 @@
  * loaded from JSON or merged from shards print like those of a single campaign.
  *
  *     struct entry *entry = results_add(results, "model check", "model check");
- *     if (entry != NULL)
- *         entry->reason = results_copy_string(results, text_temp("%d states", states));
+ *     entry->reason = results_copy_string(results, text_temp("%d states", states));
  *     results->totals[TOTAL_MODEL_STATES] += states;
  *
  * Strings are never NULL, and are static or come from results_copy_string().  Members marked
- * "lines" hold newline-terminated lines.  An allocation failure sets is_out_of_memory, which fails
- * the command.
+ * "lines" hold newline-terminated lines.
  */
 #pragma once
 
@@ -116,7 +114,6 @@ struct results {
     int exit_code;
     const char *reason;
 
-    bool is_out_of_memory;
     struct allocation *allocations;
 };
 
@@ -154,13 +151,13 @@ struct results_kind {
 void results_init(struct results *self, const struct results_kind *kind);
 void results_free(struct results *self);
 
-/* Returns a copy of `string` owned by the results, or "" if out of memory. */
+/* Returns a copy of `string` owned by the results. */
 const char *results_copy_string(struct results *self, const char *string);
 /* Returns the command line that produced the results, with `changes` applied.  The string is owned
  * by the results. */
 const char *results_format_command(struct results *self, const struct command_line_edits *changes);
 
-/* Adds a passing entry without metrics.  Returns NULL if out of memory. */
+/* Adds a passing entry without metrics. */
 struct entry *results_add(struct results *self, const char *name, const char *group);
 
 /* Appends each of `new_lines` that is not yet in *lines.  `lines` points to a member such as

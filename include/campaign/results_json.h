@@ -11,8 +11,7 @@
 void results_json_write(const struct results *results, FILE *file);
 
 /* Parses `object`, which must be valid JSON.  `kinds` is a NULL-terminated list of the accepted
- * kinds of results.  The caller frees *out even after an error.  Errors: ERR_USAGE,
- * ERR_NO_MEMORY. */
+ * kinds of results.  The caller frees *out even after an error.  Errors: ERR_USAGE. */
 enum err results_json_read(const char *object, const struct results_kind *const kinds[],
                            struct results *out, struct err_info *info);
 

@@ -145,7 +145,7 @@ void run_execute(const struct run_spec *spec, const struct run_observer *observe
 /* Returns true after a signal, the deadline, a write error on stdout, or cancellation. */
 bool run_must_stop(const struct run_spec *spec);
 
-/* Sets *out to the result of a run that could not be executed.  `info` may be NULL. */
+/* Sets *out to the result of a run that could not be executed. */
 void run_result_from_error(enum err err, const struct err_info *info, struct run_result *out);
 
 /* Sets *out to the current result of a run that the caller drives.  The failure list stays

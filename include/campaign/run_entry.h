@@ -10,7 +10,7 @@
 #include "runtime/session/session.h"
 
 /* Adds an entry for `run` and records which properties the run checked.  Reads only run->order,
- * run->name, run->spec and run->result.  Returns NULL if out of memory. */
+ * run->name, run->spec and run->result. */
 struct entry *run_entry_add(struct results *results, const struct campaign_run *run,
                             const char *group);
 

@@ -4,8 +4,6 @@
  * Blocks hold plain text, never markup, so each renderer escapes everything.  Format strings are
  * those of text_appendf(): tabs and newlines are preserved in the format, but escaped in arguments.
  * So a tab safely separates cells, even if their content is untrusted.
- *
- * Adding a block never fails.  If memory runs out, the document records that, and is not written.
  */
 #pragma once
 
@@ -73,7 +71,6 @@ struct document {
     bool is_ascii;               /* set by the caller to force ASCII regardless of the locale */
     /* A block already explains the mark on results measured under machine load. */
     bool has_busy_note;
-    bool is_out_of_memory;
 };
 
 /* Adds a block of formatted text, truncated to 16 KiB. */

@@ -12,12 +12,11 @@ enum document_format { DOCUMENT_HTML, DOCUMENT_MARKDOWN };
 
 /* Determines the format from a file's extension.  Returns false if the extension is unknown. */
 bool document_format_of(const char *path, enum document_format *out);
-/* Writes the document.  Returns false if memory ran out, now or while the document was built.  The
- * caller checks `out` for write errors. */
-bool document_write(const struct document *document, enum document_format format, FILE *out);
+/* Writes the document.  The caller checks `out` for write errors. */
+void document_write(const struct document *document, enum document_format format, FILE *out);
 
 /* Writes the document to a file that has passed report_files_check().  If `path` is the file named
- * by $GITHUB_STEP_SUMMARY, appends Markdown instead.  Fails with ERR_WRITE or ERR_NO_MEMORY. */
+ * by $GITHUB_STEP_SUMMARY, appends Markdown instead.  Fails with ERR_WRITE. */
 enum err report_file_write(struct overwrite_policy policy, const char *path,
                            const struct document *document, struct err_info *info);
 

@@ -45,9 +45,8 @@ int64_t reproduce_scenario_us(const struct state *state, const struct trace_head
 const char *reproduce_unavailable_reason(const struct run_record *record);
 
 /* Print a scenario file with all settings of a run.  reproduce_print_scenario() prints the original
- * statements, and returns false if memory runs out.  reproduce_print_recorded() prints the recorded
- * commands. */
-bool reproduce_print_scenario(FILE *out, const struct scenario *scenario,
+ * statements, and reproduce_print_recorded() the recorded commands. */
+void reproduce_print_scenario(FILE *out, const struct scenario *scenario,
                               const struct trace_header *header);
 void reproduce_print_recorded(FILE *out, const struct run_record *record);
 

@@ -57,7 +57,7 @@ struct run_record {
     enum lane_state polled_state[NODES_MAX];
 };
 
-/* Returns an empty record, or NULL if memory runs out.  The header is copied. */
+/* Returns an empty record.  The header is copied. */
 struct run_record *run_record_new(const struct trace_header *header);
 /* Frees the record, which may be NULL. */
 void run_record_free(struct run_record *self);

@@ -113,7 +113,6 @@ struct timeline {
     uint64_t app_total[SERIES_COUNT]; /* totals over all bins */
     int64_t app_from_us;              /* time of the first application sample */
     double app_baseline_per_s; /* success rate before any fault, set by the caller; 0 if unknown */
-    bool is_out_of_memory;
 };
 
 /* Initializes an empty timeline of a run.  The header is borrowed. */

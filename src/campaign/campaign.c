@@ -17,6 +17,7 @@
 #include "runtime/io/interrupt.h"
 #include "runtime/io/print.h"
 #include "runtime/session/diagnostics.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
 
@@ -43,10 +44,7 @@ struct scheduler {
 
 static struct pending_run *pending_run_new(const struct campaign *campaign,
                                            const struct campaign_run *run) {
-    struct pending_run *self = calloc(1, sizeof *self + campaign->private_data_bytes);
-    if (self == NULL)
-        return NULL;
-
+    struct pending_run *self = xcalloc(1, sizeof *self + campaign->private_data_bytes);
     if (run != NULL) {
         self->run = *run;
         memcpy(self->private_data, run->private_data, campaign->private_data_bytes);
@@ -77,9 +75,6 @@ void campaign_run_release(struct campaign_run *run) {
 struct campaign_run *campaign_execute_one(const struct campaign *self,
                                           const struct run_spec *spec) {
     struct pending_run *pending = pending_run_new(self, NULL);
-    if (pending == NULL)
-        return NULL;
-
     pending->run.spec = *spec;
     pending->run.is_recorded = true;
     scratch_reserve(&pending->run.scratch);
@@ -92,9 +87,6 @@ struct campaign_run *campaign_execute_one(const struct campaign *self,
 
 static enum err rerun_to_record(struct campaign_run *run, struct err_info *info) {
     struct pending_run *rerun = pending_run_new(((struct pending_run *)run)->campaign, run);
-    if (rerun == NULL)
-        return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
-
     rerun->run.is_rerun = true;
     rerun->run.spec.trace_path = NULL;
     rerun->run.spec.deadline_us = 0;
@@ -158,21 +150,10 @@ static void check_limits(struct scheduler *self) {
 
 /* ---- requesting runs ---- */
 
-static struct pending_run *new_run_or_end_campaign(struct scheduler *self,
-                                                   const struct campaign_run *run) {
-    struct pending_run *pending = pending_run_new(self->campaign, run);
-    if (pending == NULL)
-        end_on_error(self, ERR_NO_MEMORY, NULL);
-
-    return pending;
-}
-
 static struct pending_run *request_run(struct scheduler *self) {
     struct campaign *campaign = self->campaign;
     const struct shard_number shard = self->limits.shard;
-    struct pending_run *pending = new_run_or_end_campaign(self, NULL);
-    if (pending == NULL)
-        return NULL;
+    struct pending_run *pending = pending_run_new(self->campaign, NULL);
 
     enum campaign_next next = NEXT_SKIP;
     while (next == NEXT_SKIP) {
@@ -199,7 +180,7 @@ static struct pending_run *next_run(struct scheduler *self) {
 
     struct campaign_run *run = &pending->run;
     const uint64_t number = run->order.repeat + 1;
-    self->next_repeat = number < self->limits.repeats ? new_run_or_end_campaign(self, run) : NULL;
+    self->next_repeat = number < self->limits.repeats ? pending_run_new(self->campaign, run) : NULL;
     if (self->next_repeat != NULL)
         self->next_repeat->run.order.repeat = number;
 

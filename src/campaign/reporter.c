@@ -56,8 +56,7 @@ int reporter_open(struct reporter *self, const struct results_kind *kind,
         self->results.shard = request->shard;
 
     /* The command identifies the campaign when its shards are merged. */
-    if (request->shard.count > 1 && self->results.command[0] == '\0' &&
-        !self->results.is_out_of_memory)
+    if (request->shard.count > 1 && self->results.command[0] == '\0')
         return diagnostics_usage_error("--shard: the command line is longer than %d bytes",
                                        COMMAND_LINE_BYTES - 1);
     return EXIT_PASS;
@@ -65,9 +64,7 @@ int reporter_open(struct reporter *self, const struct results_kind *kind,
 
 static void print_document(struct reporter *self, struct document *document) {
     FILE *out = self->request.out;
-    self->results.is_out_of_memory |= document->is_out_of_memory;
-
-    if (document->first != NULL && !document->is_out_of_memory) {
+    if (document->first != NULL) {
         waiting_erase();
         terminal_write(document, out);
         (void)fflush(out);
@@ -147,9 +144,6 @@ static void save_requested(struct reporter *self, struct entry *entry, struct ca
 }
 
 void reporter_add(struct reporter *self, struct entry *entry, struct campaign_run *run) {
-    if (entry == NULL)
-        return;
-
     print_entry(self, entry);
     if (run != NULL && can_have_trace(&run->result))
         save_requested(self, entry, run);
@@ -222,8 +216,6 @@ static int finish(struct reporter *self) {
         print_results(self);
     write_reports(self);
     print_saved(self);
-    if (self->results.is_out_of_memory)
-        report_error(self, ERR_NO_MEMORY, NULL);
 
     const int exit = exit_code_most_severe(self->results.exit_code, self->write_error_exit);
     if (exit != self->results.exit_code && self->request.format == RESULTS_TEXT)

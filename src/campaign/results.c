@@ -13,6 +13,7 @@
 #include "core/trace/summary.h"
 #include "report/run_record.h"
 #include "runtime/io/version.h"
+#include "runtime/threads/memory.h"
 
 enum { LINES_BYTES = 32768, REASON_BYTES = 4000, ALTERED_NAMED_MAX = 5 };
 
@@ -22,12 +23,7 @@ struct allocation {
 };
 
 static void *allocate(struct results *self, size_t bytes) {
-    struct allocation *allocation = malloc(sizeof *allocation + bytes);
-    if (allocation == NULL) {
-        self->is_out_of_memory = true;
-        return NULL;
-    }
-
+    struct allocation *allocation = xmalloc(sizeof *allocation + bytes);
     allocation->next = self->allocations;
     self->allocations = allocation;
     return allocation->data;
@@ -58,9 +54,7 @@ void results_free(struct results *self) {
 
 const char *results_copy_string(struct results *self, const char *string) {
     const size_t bytes = strlen(string) + 1;
-    char *copy = bytes > 1 ? allocate(self, bytes) : NULL;
-
-    return copy != NULL ? memcpy(copy, string, bytes) : "";
+    return bytes > 1 ? memcpy(allocate(self, bytes), string, bytes) : "";
 }
 
 const char *results_format_command(struct results *self, const struct command_line_edits *changes) {
@@ -107,22 +101,13 @@ bool entry_is_worse(const struct entry *self, const struct entry *other) {
 
 /* ---- adding ---- */
 
-static bool append(struct results *self, struct entry *entry) {
-    struct entry **all = realloc(self->entries, (self->count + 1) * sizeof(struct entry *));
-    if (all == NULL) {
-        self->is_out_of_memory = true;
-        return false;
-    }
-
-    self->entries = all;
-    all[self->count++] = entry;
-    return true;
+static void append(struct results *self, struct entry *entry) {
+    self->entries = xrealloc(self->entries, (self->count + 1) * sizeof(struct entry *));
+    self->entries[self->count++] = entry;
 }
 
 struct entry *results_add(struct results *self, const char *name, const char *group) {
     struct entry *entry = allocate(self, sizeof *entry);
-    if (entry == NULL)
-        return NULL;
 
     *entry = (struct entry){ .name = results_copy_string(self, name),
                              .group = results_copy_string(self, group),
@@ -131,7 +116,8 @@ struct entry *results_add(struct results *self, const char *name, const char *gr
     entry->log_excerpts = entry->log_advice = entry->setup = entry->altered_settings = "";
     entry->label = entry->repeat_command = entry->failure_kinds = entry->expected_kinds = "";
     entry->extra_json = entry->loaded_json = "";
-    return append(self, entry) ? entry : NULL;
+    append(self, entry);
+    return entry;
 }
 
 static bool has_line(const char *lines, const char *target, size_t target_bytes) {
@@ -239,7 +225,7 @@ void results_merge(struct results *self, struct results *shard) {
         intersect_unchecked(self, shard->unchecked_reasons);
 
     for (size_t i = 0; i < shard->count; i++)
-        (void)append(self, shard->entries[i]);
+        append(self, shard->entries[i]);
     shard->count = 0;
 
     while (shard->allocations != NULL) {
@@ -330,7 +316,7 @@ void results_conclude(struct results *self, int signal) {
     self->exit_code = results_worst_exit(self);
     if (self->exit_code > EXIT_SIGNAL_BASE)
         self->exit_code = EXIT_INCONCLUSIVE;
-    if (self->ending == ENDING_ERROR || self->is_out_of_memory)
+    if (self->ending == ENDING_ERROR)
         self->exit_code = exit_code_most_severe(self->exit_code, EXIT_ENVIRONMENT);
     if (!results_are_complete(self)) {
         self->exit_code = exit_code_most_severe(self->exit_code, EXIT_INCONCLUSIVE);

@@ -21,6 +21,7 @@
 #include "runtime/io/file_type.h"
 #include "runtime/io/version.h"
 #include "runtime/io/writer.h"
+#include "runtime/threads/memory.h"
 
 #define NUMBER_MAX (INT64_C(1) << 53) /* the largest integer that all JSON parsers read exactly */
 
@@ -365,22 +366,14 @@ void results_json_write(const struct results *results, FILE *file) {
 static void append_json(struct results *results, const char **member,
                         void (*write)(const void *context, struct writer *out),
                         const void *context) {
-    char *json = NULL;
-    size_t bytes;
-    struct writer out = { .out = open_memstream(&json, &bytes), .depth = 1 };
-    if (out.out == NULL) {
-        results->is_out_of_memory = true;
-        return;
-    }
+    struct memory_stream stream;
+    struct writer out = { .out = memory_stream_open(&stream), .depth = 1 };
 
     write_verbatim(&out, NULL, *member);
     write(context, &out);
 
-    const bool is_complete = !ferror(out.out);
-    if (fclose(out.out) == 0 && is_complete && json != NULL)
-        *member = results_copy_string(results, json);
-    else
-        results->is_out_of_memory = true;
+    char *json = memory_stream_close(&stream);
+    *member = results_copy_string(results, json);
     free(json);
 }
 
@@ -510,12 +503,7 @@ static void read_fields(struct results_reader *self, const char *object,
 /* Copies a JSON object, replacing tabs and CRs with spaces.  Otherwise they would be escaped on
  * output, and escapes are valid only inside strings. */
 static const char *copy_object(struct results *results, const char *object) {
-    char *json = strndup(object, json_length(object));
-    if (json == NULL) {
-        results->is_out_of_memory = true;
-        return "";
-    }
-
+    char *json = xstrndup(object, json_length(object));
     for (char *blank = json; (blank = strpbrk(blank, "\t\r")) != NULL;)
         *blank = ' ';
 
@@ -535,8 +523,6 @@ static void read_summary(struct results_reader *self, const char *object, struct
 static void read_entry(struct results_reader *self, const char *object) {
     struct results *results = self->results;
     struct entry *entry = results_add(results, "", "");
-    if (entry == NULL)
-        return;
 
     read_fields(self, object, entry_fields, entry);
     check_key(self, "expectation",
@@ -598,6 +584,5 @@ enum err results_json_read(const char *object, const struct results_kind *const 
         return err_describe(info, ERR_USAGE,
                             "`%s` is missing, or is not in the format that %s writes",
                             self.invalid_key, program_version);
-    return out->is_out_of_memory ? err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY))
-                                 : ERR_NONE;
+    return ERR_NONE;
 }

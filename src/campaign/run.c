@@ -30,6 +30,7 @@
 #include "runtime/session/engine.h"
 #include "runtime/session/session.h"
 #include "runtime/session/trace_file.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 
 enum { SIMULATED_STEPS_PER_POLL = 64 }; /* steps between calls of run_must_stop() */
@@ -167,7 +168,7 @@ static enum run_cause find_cause(const struct run *self) {
 
 static void add_error(struct run_result *result, enum err err, const struct err_info *info) {
     result->err = err;
-    if (info != NULL && info->text[0] != '\0')
+    if (info->text[0] != '\0')
         result->info = *info;
     else
         err_info_set(&result->info, "%s", err_text(err));
@@ -386,12 +387,7 @@ static void recheck_recording(struct run *self) {
 
 void run_execute(const struct run_spec *spec, const struct run_observer *observer,
                  struct run_result *out) {
-    struct run *self = malloc(sizeof *self);
-    if (self == NULL) {
-        run_result_from_error(ERR_NO_MEMORY, NULL, out);
-        return;
-    }
-
+    struct run *self = xmalloc(sizeof *self);
     *out = (struct run_result){ .property = PROPERTY_COUNT };
     memset(self, 0, offsetof(struct run, session));
     self->before_sink.put = on_event;

@@ -25,6 +25,7 @@
 #include "report/incident_summary.h"
 #include "runtime/io/writer.h"
 #include "runtime/session/session.h"
+#include "runtime/threads/memory.h"
 
 enum { TEXT_BYTES = 32768 };
 
@@ -421,8 +422,6 @@ struct entry *run_entry_add(struct results *results, const struct campaign_run *
                             const char *group) {
     const struct run_result *result = &run->result;
     struct entry *entry = results_add(results, run->name, group);
-    if (entry == NULL)
-        return NULL;
 
     entry->order = run->order;
     entry->seed = run->spec.header.seed;
@@ -450,10 +449,7 @@ struct entry *run_entry_add(struct results *results, const struct campaign_run *
 
 struct entry *run_entry_add_session(struct results *results, struct session *session,
                                     int64_t now_us, const char *name) {
-    struct campaign_run *run = calloc(1, sizeof *run);
-    if (run == NULL)
-        return NULL;
-
+    struct campaign_run *run = xcalloc(1, sizeof *run);
     run->spec = (struct run_spec){ .header = session->header, .collects_details = true };
     text_copy(run->name, sizeof run->name, name);
     session_count_unreached(session);
@@ -461,5 +457,5 @@ struct entry *run_entry_add_session(struct results *results, struct session *ses
 
     struct entry *entry = run_entry_add(results, run, name);
     free(run);
-    return results->is_out_of_memory ? NULL : entry;
+    return entry;
 }

@@ -86,8 +86,7 @@ enum err save_load_record(struct entry *entry, struct campaign_run *run, struct 
     run_record_finish(entry->record, run->result.end_us);
 
     trace_source_close(&trace);
-    return entry->record != NULL ? err
-                                 : err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+    return err;
 }
 
 static enum err make_log_dir(struct trace_header header, const char *path, struct err_info *info) {
@@ -133,14 +132,12 @@ static enum err write_scenario(struct save_dir *self, const struct entry *entry,
                                   entry->scenario != NULL ? spec->min_duration_us : 0, &command);
     print(file, OUTPUT_SAVED_SCENARIO_BEGIN "%s\n# %s\n", entry->reason, command.data);
 
-    bool has_memory = true;
     if (entry->scenario != NULL)
-        has_memory = reproduce_print_scenario(file, entry->scenario, &spec->header);
+        reproduce_print_scenario(file, entry->scenario, &spec->header);
     else
         reproduce_print_recorded(file, entry->record);
 
-    const enum err err = output_close(file, path, &self->info);
-    return has_memory ? err : ERR_NO_MEMORY;
+    return output_close(file, path, &self->info);
 }
 
 /* ---- the directory ---- */

@@ -17,6 +17,7 @@
 #include "runtime/io/print.h"
 #include "runtime/io/file_type.h"
 #include "runtime/threads/buffer.h"
+#include "runtime/threads/memory.h"
 
 enum { LINE_BYTES_MAX = 1 << 30, MISSING_LISTED_MAX = 40 };
 
@@ -127,10 +128,7 @@ static enum err check_pair(const struct shards *self, const struct saved_shard *
 
 static enum err read_shard(struct shards *self, const char *object, const char *path,
                            struct err_info *info) {
-    struct saved_shard *shard = calloc(1, sizeof *shard);
-    if (shard == NULL)
-        return ERR_NO_MEMORY;
-
+    struct saved_shard *shard = xcalloc(1, sizeof *shard);
     shard->path = path;
     enum err err = results_json_read(object, self->kinds, &shard->results, info);
     const bool is_second =
@@ -161,30 +159,28 @@ static const char *find_results(const char *line, const char *end) {
 }
 
 /* Collects in *joined the lines of a pretty-printed object whose outer braces are not indented.  If
- * `line` completes a results object, points *out to that object, which is valid until the next
- * call. */
-static enum err join_line(struct buffer *joined, const char *line, const char *end,
-                          const char **out) {
+ * `line` completes a results object, returns that object, which is valid until the next call.
+ * Otherwise returns NULL. */
+static const char *join_line(struct buffer *joined, const char *line, const char *end) {
     const char first = *line;
     if (first == '{')
         joined->end = 0;
     else if (joined->end == 0)
-        return ERR_NONE;
+        return NULL;
 
     while (line < end && isspace((unsigned char)*line))
         line++;
     while (line < end && isspace((unsigned char)end[-1]))
         end--;
-    if (!buffer_add(joined, line, (size_t)(end - line)))
-        return ERR_NO_MEMORY;
+    buffer_add(joined, line, (size_t)(end - line));
 
     size_t error_offset;
-    if ((first == '{' || first == '}') && json_validate(joined->data, joined->end, &error_offset) &&
-        json_find(joined->data, RESULTS_KEY) != NULL)
-        *out = joined->data;
-    if (first == '}' || *out != NULL)
+    const bool is_results = (first == '{' || first == '}') &&
+                            json_validate(joined->data, joined->end, &error_offset) &&
+                            json_find(joined->data, RESULTS_KEY) != NULL;
+    if (first == '}' || is_results)
         joined->end = 0;
-    return ERR_NONE;
+    return is_results ? joined->data : NULL;
 }
 
 enum err shards_read(struct shards *self, struct lines *file, struct err_info *info) {
@@ -198,7 +194,7 @@ enum err shards_read(struct shards *self, struct lines *file, struct err_info *i
     while ((err = lines_next(file, &line, &bytes, info)) == ERR_NONE && bytes > 0) {
         const char *object = find_results(line, line + bytes);
         if (object == NULL)
-            err = join_line(&joined, line, line + bytes, &object);
+            object = join_line(&joined, line, line + bytes);
         if (object != NULL) {
             has_any = true;
             err = read_shard(self, object, file->path, info);

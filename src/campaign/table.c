@@ -11,6 +11,7 @@
 #include "core/base/time.h"
 #include "core/trace/summary.h"
 #include "report/document.h"
+#include "runtime/threads/memory.h"
 
 #define ONGOING_RANK (INT64_MAX / 2)
 
@@ -379,17 +380,15 @@ static void add_store_table(struct table_builder *self, const struct results *re
     }
 }
 
-/* Returns false if there are no entries or on allocation failure.  Otherwise the caller frees
- * self->ranked. */
+/* Returns false if there are no entries.  Otherwise the caller frees self->ranked. */
 static bool begin_table(struct table_builder *self, const struct results *results,
-                        const struct table_style *style, struct document *document) {
+                        const struct table_style *style) {
     if (results->count == 0)
         return false;
 
-    *self = (struct table_builder){ style, calloc(results->count, sizeof *self->ranked),
+    *self = (struct table_builder){ style, xcalloc(results->count, sizeof *self->ranked),
                                     .visible_columns = style->visible_columns };
-    document->is_out_of_memory |= self->ranked == NULL;
-    return self->ranked != NULL;
+    return true;
 }
 
 /* Adds the rows with fewer than `runs` entries, then the store table and the legend. */
@@ -413,7 +412,7 @@ static void finish_table(struct table_builder *self, const struct results *resul
 void table_add(struct document *document, const struct results *results,
                const struct table_style *style) {
     struct table_builder self;
-    if (!begin_table(&self, results, style, document))
+    if (!begin_table(&self, results, style))
         return;
 
     self.visible_columns = measured_columns(&self, results);
@@ -430,12 +429,7 @@ void table_stream_header(struct document *document, const struct table_style *st
 
 void table_stream_entry(struct document *document, const struct results *results,
                         const struct table_style *style, const struct entry *entry, size_t runs) {
-    struct results row = { .entries = calloc(results->count, sizeof(struct entry *)) };
-    if (row.entries == NULL) {
-        document->is_out_of_memory = true;
-        return;
-    }
-
+    struct results row = { .entries = xcalloc(results->count, sizeof(struct entry *)) };
     for (size_t i = 0; i < results->count; i++) {
         if (text_equal(results->entries[i]->group, entry->group))
             row.entries[row.count++] = results->entries[i];
@@ -444,7 +438,7 @@ void table_stream_entry(struct document *document, const struct results *results
     struct table_builder self;
     struct entry_group group = {};
     if (row.count >= runs && table_next_group(&row, &group) &&
-        row.entries[row.count - 1] == entry && begin_table(&self, &row, style, document)) {
+        row.entries[row.count - 1] == entry && begin_table(&self, &row, style)) {
         add_rows(&self, &group, document);
         free(self.ranked);
     }
@@ -455,6 +449,6 @@ void table_stream_entry(struct document *document, const struct results *results
 void table_stream_end(struct document *document, const struct results *results,
                       const struct table_style *style, size_t runs) {
     struct table_builder self;
-    if (begin_table(&self, results, style, document))
+    if (begin_table(&self, results, style))
         finish_table(&self, results, runs, document);
 }

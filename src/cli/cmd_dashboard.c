@@ -78,26 +78,19 @@ static bool needs_screen(const struct options *options) {
     return options->operand_count > 0 || options_has(options, "scenario");
 }
 
-/* Sets request->is_replay if the first source is a trace.  A pipe can be read only once, so it is
- * assumed to be a trace.  Returns false if out of memory. */
-static bool detect_trace(struct tui_options *request) {
-    const char *path = request->sources[0];
+/* Returns true if `path` is a trace.  A pipe can be read only once, so it is assumed to be one. */
+static bool is_trace(const char *path) {
     struct stat file_info;
-    enum file_type content;
-    if (!file_type_detect(path, &content))
-        return false;
-
-    request->is_replay = content == FILE_TYPE_TRACE || text_equal(path, "-") ||
-                         (stat(path, &file_info) == 0 && S_ISFIFO(file_info.st_mode));
-    return true;
+    return file_type_detect(path) == FILE_TYPE_TRACE || text_equal(path, "-") ||
+           (stat(path, &file_info) == 0 && S_ISFIFO(file_info.st_mode));
 }
 
 /* Opens the dashboard.  Falls back to a text demo if there is no terminal and no argument needs
  * one. */
 static int dashboard_main(const struct options *options) {
     struct tui_options request = options_tui(options);
-    if (request.source_count > 0 && !detect_trace(&request))
-        return diagnostics_report(ERR_NO_MEMORY, NULL);
+    if (request.source_count > 0)
+        request.is_replay = is_trace(request.sources[0]);
 
     const unsigned unmet = request.is_replay
                                ? NEEDS(NEW_RUN)

@@ -159,9 +159,9 @@ static int help_main(const struct options *options) {
     else
         found = print_topic(&pager.manual, word.data);
 
-    const int code = pager_close(&pager);
+    pager_close(&pager);
     if (found)
-        return code;
+        return EXIT_PASS;
 
     return diagnostics_usage_error(
         "help: no topic matches `%s`%s (`ringleader help` lists the pages)",

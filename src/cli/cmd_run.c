@@ -24,6 +24,7 @@
 #include "core/scenario/scenario.h"
 #include "core/scenario/setting.h"
 #include "core/base/reader.h"
+#include "runtime/threads/memory.h"
 
 enum { ROW_NAME_BYTES = 160 }; /* leaves space to append a number, a seed and a repeat */
 enum { SERIES_SEEDS_MAX = 10000 };
@@ -289,9 +290,7 @@ static int run_main(const struct options *options) {
     const int rows_each = rows_per_scenario(options);
     const int count = is_inline ? rows_each : options->operand_count * rows_each;
     REQUIRE(count > 0);
-    struct scenario_row *rows = calloc((size_t)count, sizeof *rows);
-    if (rows == NULL)
-        return diagnostics_report(ERR_NO_MEMORY, NULL);
+    struct scenario_row *rows = xcalloc((size_t)count, sizeof *rows);
 
     for (int i = 0; i < count; i += rows_each) {
         const char *source = is_inline ? INLINE_SCENARIO_SOURCE : options->operands[i / rows_each];

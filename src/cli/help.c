@@ -248,7 +248,8 @@ int help_show(const struct subcommand *command) {
     struct pager pager;
     pager_open(&pager);
     help_print_command(&pager.manual, command);
-    return pager_close(&pager);
+    pager_close(&pager);
+    return EXIT_PASS;
 }
 
 static bool is_first_of_its_subject(int nth, const char *subject) {

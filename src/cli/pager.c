@@ -19,6 +19,7 @@
 #include "runtime/io/print.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/programs.h"
+#include "runtime/threads/memory.h"
 
 enum {
     COLUMNS_MIN = 30,
@@ -50,8 +51,7 @@ static int line_columns(void) {
 
 void pager_open(struct pager *self) {
     *self = (struct pager){ .manual = { .line_width = line_columns() } };
-    FILE *memory = isatty(STDOUT_FILENO) ? open_memstream(&self->text, &self->text_bytes) : NULL;
-    self->manual.out = memory != NULL ? memory : stdout;
+    self->manual.out = isatty(STDOUT_FILENO) ? memory_stream_open(&self->page) : stdout;
 }
 
 /* Returns the pager's shell command, or NULL if paging is disabled or no pager is installed. */
@@ -70,10 +70,8 @@ static const char *pager_command(void) {
 /* Starts a shell command that reads from `input`, with the signals that we ignore restored.
  * Returns its process id, or -1. */
 static pid_t start_pager(const char *command, int input) {
-    char shell[] = "sh", option[] = "-c", *line = strdup(command);
+    char shell[] = "sh", option[] = "-c", *line = xstrdup(command);
     char *const argv[] = { shell, option, line, NULL };
-    if (line == NULL)
-        return -1;
 
     sigset_t ignored;
     sigemptyset(&ignored);
@@ -115,8 +113,8 @@ static bool run_pager(const struct pager *self, const char *command) {
     close(ends[0]);
 
     /* A write error only means that the user quit early. */
-    for (size_t done = 0; pid > 0 && done < self->text_bytes;) {
-        const ssize_t written = write(ends[1], self->text + done, self->text_bytes - done);
+    for (size_t done = 0; pid > 0 && done < self->page.bytes;) {
+        const ssize_t written = write(ends[1], self->page.text + done, self->page.bytes - done);
         if (written < 0 && errno != EINTR)
             break;
         if (written > 0)
@@ -134,24 +132,19 @@ static bool run_pager(const struct pager *self, const char *command) {
     return pid > 0 && code != SHELL_CANNOT_RUN && code != SHELL_CANNOT_RUN + 1;
 }
 
-int pager_close(struct pager *self) {
+void pager_close(struct pager *self) {
     if (self->manual.out == stdout)
-        return EXIT_PASS;
+        return;
 
-    if (fclose(self->manual.out) != 0 || self->text == NULL) {
-        free(self->text);
-        return diagnostics_report(ERR_NO_MEMORY, NULL);
-    }
-
+    char *text = memory_stream_close(&self->page);
     int lines = 0;
-    for (size_t i = 0; i < self->text_bytes; i++)
-        lines += self->text[i] == '\n';
+    for (size_t i = 0; i < self->page.bytes; i++)
+        lines += text[i] == '\n';
 
     /* The shell's prompt needs a row, too. */
     const char *command = lines >= screen_size().ws_row ? pager_command() : NULL;
     if (command == NULL || !run_pager(self, command))
-        print_lines(stdout, self->text);
+        print_lines(stdout, text);
 
-    free(self->text);
-    return EXIT_PASS;
+    free(text);
 }

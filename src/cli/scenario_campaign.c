@@ -125,8 +125,6 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     struct results *results = &self->reporter.results;
     const struct scenario_row *row = row_of(self->request, run);
     struct entry *entry = run_entry_add(results, run, row->name);
-    if (entry == NULL)
-        return;
 
     entry->scenario_operand = row->operand;
     entry->configuration = row->configuration;

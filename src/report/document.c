@@ -7,6 +7,7 @@
 
 #include "core/base/text.h"
 #include "report/timeline.h"
+#include "runtime/threads/memory.h"
 
 enum { FORMATTED_BYTES = 16384 };
 
@@ -60,11 +61,7 @@ int block_columns(const struct block *table, struct block_column out[BLOCK_CELLS
 void document_add_text(struct document *self, enum block_kind kind, enum tone tone,
                        const char *text) {
     const size_t bytes = strlen(text) + 1;
-    struct block *block = calloc(1, sizeof *block + bytes);
-    if (block == NULL) {
-        self->is_out_of_memory = true;
-        return;
-    }
+    struct block *block = xcalloc(1, sizeof *block + bytes);
 
     block->kind = kind;
     block->tone = tone;
@@ -103,9 +100,7 @@ void document_add_with_tone(struct document *self, enum block_kind kind, enum to
 
 static void add_timeline(struct document *self, struct timeline_window window) {
     document_add_text(self, BLOCK_TIMELINE, TONE_PLAIN, "");
-    self->is_out_of_memory |= window.timeline->is_out_of_memory;
-    if (!self->is_out_of_memory)
-        self->last->window = window;
+    self->last->window = window;
 }
 
 void document_add_plots(struct document *self, struct timeline_window whole) {

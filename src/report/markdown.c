@@ -13,6 +13,7 @@
 #include "report/plot_text.h"
 #include "runtime/io/output.h"
 #include "runtime/io/print.h"
+#include "runtime/threads/memory.h"
 
 #define SEE_HTML "The HTML report has no size limit."
 
@@ -176,24 +177,21 @@ static const struct block *put_block(FILE *out, const struct block *block,
 
 /* The document in one level of detail. */
 struct draft {
-    char *text; /* owned */
-    size_t bytes;
+    struct memory_stream stream;
     /* The longest prefix within the limit that ends after a block, outside any fold. */
     size_t fit_bytes;
 };
 
-/* Writes a draft, stopping once it exceeds the limit.  Returns false if memory runs out. */
-static bool write_draft(struct draft *draft, const struct document *document,
+/* Writes a draft, stopping once it exceeds the limit. */
+static void write_draft(struct draft *draft, const struct document *document,
                         const struct detail *detail) {
     enum { FOOTER_BYTES = 200 };
-    FILE *out = open_memstream(&draft->text, &draft->bytes);
-    if (out == NULL)
-        return false;
+    FILE *out = memory_stream_open(&draft->stream);
 
     int folds = 0;
     print_lines(out, OUTPUT_MARKDOWN_BEGIN "\n");
     for (const struct block *block = document->first;
-         block != NULL && ftell(out) <= MARKDOWN_BYTES_MAX;) {
+         block != NULL && memory_stream_flush(&draft->stream) <= MARKDOWN_BYTES_MAX;) {
         if (block->is_minor && !detail->has_minor) {
             block = block->next;
             continue;
@@ -202,32 +200,31 @@ static bool write_draft(struct draft *draft, const struct document *document,
         folds += (block->kind == BLOCK_FOLD) - (block->kind == BLOCK_FOLD_END);
         block = put_block(out, block, detail);
         fputc('\n', out);
-        if (folds == 0 && ftell(out) <= MARKDOWN_BYTES_MAX - FOOTER_BYTES)
-            draft->fit_bytes = (size_t)ftell(out);
+        const size_t bytes = memory_stream_flush(&draft->stream);
+        if (folds == 0 && bytes <= MARKDOWN_BYTES_MAX - FOOTER_BYTES)
+            draft->fit_bytes = bytes;
     }
 
-    const bool is_complete = !ferror(out);
-    return fclose(out) == 0 && is_complete && draft->text != NULL;
+    (void)memory_stream_close(&draft->stream);
 }
 
-bool markdown_write(FILE *out, const struct document *document) {
+void markdown_write(FILE *out, const struct document *document) {
     for (const struct detail *detail = details;; detail++) {
         struct draft draft = {};
-        const bool has_memory = write_draft(&draft, document, detail);
-        const bool fits = draft.fit_bytes == draft.bytes;
+        write_draft(&draft, document, detail);
+        const bool fits = draft.fit_bytes == draft.stream.bytes;
         const bool is_final = fits || detail == &details[COUNT_OF(details) - 1];
 
-        if (has_memory && is_final) {
-            draft.text[draft.fit_bytes] = '\0';
-            print_lines(out, draft.text);
+        if (is_final) {
+            print_lines_until(out, draft.stream.text, draft.stream.text + draft.fit_bytes);
             if (!fits || !detail->has_minor)
                 fputs("*Parts of this report are left out, so that it fits into an issue. " SEE_HTML
                       "*\n",
                       out);
         }
 
-        free(draft.text);
-        if (!has_memory || is_final)
-            return has_memory;
+        free(draft.stream.text);
+        if (is_final)
+            return;
     }
 }

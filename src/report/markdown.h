@@ -8,6 +8,6 @@
 /* GitHub's size limit for an issue or a comment. */
 enum { MARKDOWN_BYTES_MAX = 65536 };
 
-/* Writes at most MARKDOWN_BYTES_MAX bytes, marking any omissions.  Returns false if memory runs
- * out; the caller checks `out` for write errors. */
-bool markdown_write(FILE *out, const struct document *document);
+/* Writes at most MARKDOWN_BYTES_MAX bytes, marking any omissions.  The caller checks `out` for
+ * write errors. */
+void markdown_write(FILE *out, const struct document *document);

@@ -28,14 +28,11 @@ bool document_format_of(const char *path, enum document_format *out) {
     return is_html || strcasecmp(dot, ".md") == 0 || strcasecmp(dot, ".markdown") == 0;
 }
 
-bool document_write(const struct document *document, enum document_format format, FILE *out) {
-    if (document->is_out_of_memory)
-        return false;
+void document_write(const struct document *document, enum document_format format, FILE *out) {
     if (format == DOCUMENT_MARKDOWN)
-        return markdown_write(out, document);
-
-    html_write(out, document);
-    return true;
+        markdown_write(out, document);
+    else
+        html_write(out, document);
 }
 
 static enum output_kind output_kind_of(enum document_format format) {
@@ -82,18 +79,13 @@ enum err report_file_write(struct overwrite_policy policy, const char *path,
     if (!appends)
         (void)document_format_of(path, &format);
 
-    /* Do not overwrite an earlier report with an incomplete one. */
-    if (document->is_out_of_memory)
-        return output_error(path, ERR_NO_MEMORY, err_text(ERR_NO_MEMORY), info);
-
     FILE *file = appends ? open_step_summary(path, info)
                          : output_open(policy, path, output_kind_of(format), info);
     if (file == NULL)
         return ERR_WRITE;
 
-    const bool has_memory = document_write(document, format, file);
-    const enum err err = output_close(file, path, info);
-    return has_memory ? err : output_error(path, ERR_NO_MEMORY, err_text(ERR_NO_MEMORY), info);
+    document_write(document, format, file);
+    return output_close(file, path, info);
 }
 
 int report_files_check(const struct report_request *request) {

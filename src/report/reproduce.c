@@ -28,33 +28,17 @@
 #include "runtime/io/print.h"
 #include "runtime/session/catalog.h"
 #include "runtime/session/setup.h"
+#include "runtime/threads/memory.h"
 
 /* No line of a scenario is just this word, so none can end the here-document early. */
 #define BEGIN_LINES " <<'END'\n"
 #define END_LINES "END\n"
 
-/* A code block under construction. */
-struct code {
-    FILE *out; /* NULL if memory ran out */
-    char *text;
-    size_t bytes;
-};
-
-static bool code_open(struct code *self, struct document *document) {
-    *self = (struct code){};
-    self->out = open_memstream(&self->text, &self->bytes);
-    document->is_out_of_memory |= self->out == NULL;
-    return self->out != NULL;
-}
-
-/* Adds the code to the document, and frees it. */
-static void code_close(struct code *self, struct document *document) {
-    const bool is_complete = !ferror(self->out);
-    if (fclose(self->out) == 0 && is_complete && self->text != NULL)
-        document_add_text(document, BLOCK_CODE, TONE_PLAIN, self->text);
-    else
-        document->is_out_of_memory = true;
-    free(self->text);
+/* Closes the stream, and adds its text to the document as a code block. */
+static void add_code(struct document *document, struct memory_stream *code) {
+    char *text = memory_stream_close(code);
+    document_add_text(document, BLOCK_CODE, TONE_PLAIN, text);
+    free(text);
 }
 
 static void print_settings(FILE *out, const struct settings *settings) {
@@ -152,19 +136,16 @@ void reproduce_add_command(struct document *document, const char *command,
         return;
     }
 
-    struct code code;
-    if (!code_open(&code, document))
-        return;
-
-    print(code.out, "%s", command);
+    struct memory_stream code;
+    print(memory_stream_open(&code), "%s", command);
     if (scenario != NULL) {
-        print_lines(code.out, BEGIN_LINES);
-        print_settings(code.out, &scenario->settings);
-        print_statements(code.out, scenario);
-        print_lines(code.out, END_LINES);
+        print_lines(code.file, BEGIN_LINES);
+        print_settings(code.file, &scenario->settings);
+        print_statements(code.file, scenario);
+        print_lines(code.file, END_LINES);
     }
 
-    code_close(&code, document);
+    add_code(document, &code);
 }
 
 /* When the next statement is due, accumulated over the lines since the last executed one. */
@@ -224,13 +205,10 @@ static void add_steps(struct document *document, const struct scenario *scenario
         add_step(document, due, "end");
 }
 
-/* Returns a copy with timer multiples converted for this run, or NULL if memory runs out. */
+/* Returns a copy with timer multiples converted for this run.  The caller frees it. */
 static struct scenario *with_absolute_durations(const struct scenario *scenario,
                                                 const struct trace_header *header) {
-    struct scenario *copy = malloc(sizeof *copy);
-    if (copy == NULL)
-        return NULL;
-
+    struct scenario *copy = xmalloc(sizeof *copy);
     *copy = *scenario;
     scenario_resolve_durations(copy, &header->cluster.timers);
     return copy;
@@ -265,7 +243,6 @@ void reproduce_add_scenario(struct document *document, const struct command_line
 
     if (!is_built_in) {
         struct scenario *timed = with_absolute_durations(scenario, header);
-        document->is_out_of_memory |= timed == NULL;
         reproduce_add_command(document, command.data, timed);
         free(timed);
         return;
@@ -337,16 +314,13 @@ static void print_recorded_settings(FILE *out, const struct trace_header *header
     print_lines(out, commented.data);
 }
 
-bool reproduce_print_scenario(FILE *out, const struct scenario *scenario,
+void reproduce_print_scenario(FILE *out, const struct scenario *scenario,
                               const struct trace_header *header) {
     struct scenario *timed = with_absolute_durations(scenario, header);
-    if (timed == NULL)
-        return false;
 
     print_recorded_settings(out, header);
     print_statements(out, timed);
     free(timed);
-    return true;
 }
 
 void reproduce_print_recorded(FILE *out, const struct run_record *record) {
@@ -394,7 +368,6 @@ void reproduce_format_file_command(const struct trace_header *header, const char
 
 void reproduce_add_recorded(struct document *document, const struct run_record *record) {
     struct text command = text_local(COMMAND_LINE_BYTES);
-    struct code code;
     if (reproduce_unavailable_reason(record) != NULL) {
         document_add(document, BLOCK_PARAGRAPH, "%s", reproduce_unavailable_reason(record));
         return;
@@ -405,13 +378,12 @@ void reproduce_add_recorded(struct document *document, const struct run_record *
                  record->header.engine == ENGINE_SIM
                      ? ""
                      : ", into the nodes that then have the same roles");
-    if (!code_open(&code, document))
-        return;
 
-    print(code.out, "%s" BEGIN_LINES, command.data);
-    reproduce_print_recorded(code.out, record);
-    print_lines(code.out, END_LINES);
-    code_close(&code, document);
+    struct memory_stream code;
+    print(memory_stream_open(&code), "%s" BEGIN_LINES, command.data);
+    reproduce_print_recorded(code.file, record);
+    print_lines(code.file, END_LINES);
+    add_code(document, &code);
 
     if (record->state.ready_us > 0)
         document_add(document, BLOCK_NOTE,

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "core/base/node.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/roles.h"
@@ -26,12 +27,12 @@
 #include "report/subject_report.h"
 #include "report/timeline.h"
 #include "runtime/threads/buffer.h"
+#include "runtime/threads/memory.h"
 
 /* ---- the lists ---- */
 
 /* Appends an item.  A full list first drops the oldest items of its second half. */
-static void add_item(struct run_record *self, struct record_list *list, const void *item,
-                     size_t bytes) {
+static void add_item(struct record_list *list, const void *item, size_t bytes) {
     enum { HEAD_ITEMS = RECORD_LIST_MAX / 2, DROPPED = RECORD_LIST_MAX / 8 };
     struct buffer *items = &list->items;
     if (buffer_bytes(items) == RECORD_LIST_MAX * bytes) {
@@ -41,7 +42,7 @@ static void add_item(struct run_record *self, struct record_list *list, const vo
         list->dropped_count += DROPPED;
     }
 
-    self->timeline.is_out_of_memory |= !buffer_add(items, item, bytes);
+    buffer_add(items, item, bytes);
 }
 
 const struct event *run_record_actions(const struct run_record *self, int *count) {
@@ -58,7 +59,7 @@ const struct incident_step *run_record_steps(const struct run_record *self, int 
     return (const void *)self->steps.items.data;
 }
 
-/* Returns NULL if memory ran out before this context was stored. */
+/* Returns NULL if the record has no such action. */
 static struct command_context *context_at(const struct run_record *self, int action) {
     if ((size_t)action >= buffer_bytes(&self->contexts.items) / sizeof(struct command_context))
         return NULL;
@@ -132,12 +133,11 @@ static void copy_steps(struct run_record *self, const struct incident *before,
         struct incident_step *copy = find_recorded_step(self, step);
         const bool moves = copy == NULL || copy->t_us != step->t_us;
         if (copy == NULL) {
-            add_item(self, &self->steps, step, sizeof *copy);
+            add_item(&self->steps, step, sizeof *copy);
             copy = find_recorded_step(self, step);
         }
 
-        if (copy == NULL)
-            return; /* out of memory */
+        ENSURE(copy != NULL);
         *copy = *step;
         if (moves)
             put_in_order(self, copy);
@@ -351,8 +351,8 @@ static void record_action(struct run_record *self, const struct event *event,
     struct command_context context = { .leader = SET_EMPTY };
     if (event->kind == EVENT_COMMAND)
         context = context_of(&self->state, &event->command, roles);
-    add_item(self, &self->actions, event, sizeof *event);
-    add_item(self, &self->contexts, &context, sizeof context);
+    add_item(&self->actions, event, sizeof *event);
+    add_item(&self->contexts, &context, sizeof context);
 
     const bool is_note =
         event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_PLAIN);
@@ -440,10 +440,7 @@ void run_record_handle_event(struct run_record *self, const struct event *event)
 /* ---- beginning and end ---- */
 
 struct run_record *run_record_new(const struct trace_header *header) {
-    struct run_record *self = calloc(1, sizeof *self);
-    if (self == NULL)
-        return NULL;
-
+    struct run_record *self = xcalloc(1, sizeof *self);
     self->intervals.put = on_interval;
     self->header = *header;
     self->summary = summary_unmeasured();

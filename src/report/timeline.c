@@ -95,7 +95,7 @@ void timeline_begin_interval(struct timeline *self, int lane, struct lane_interv
 
     const struct lane_interval last = count > 0 ? all[count - 1] : (struct lane_interval){};
     if (last.state != interval.state || last.detail != interval.detail)
-        self->is_out_of_memory |= !buffer_add(buffer, &interval, sizeof interval);
+        buffer_add(buffer, &interval, sizeof interval);
 }
 
 /* ---- marks ---- */
@@ -132,7 +132,7 @@ void timeline_add_mark(struct timeline *self, int64_t t_us, enum mark_kind kind,
         self->marks.end = (size_t)count * sizeof mark;
     }
 
-    self->is_out_of_memory |= !buffer_add(&self->marks, &mark, sizeof mark);
+    buffer_add(&self->marks, &mark, sizeof mark);
 }
 
 /* ---- writes ---- */

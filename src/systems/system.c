@@ -33,6 +33,7 @@
 #include "runtime/program/launcher.h"
 #include "runtime/program/process.h"
 #include "runtime/threads/cluster.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 #include "systems/network/virtual_network.h"
 #include "systems/network/external_client.h"
@@ -112,12 +113,11 @@ static bool has_event_space(const struct system *self) {
 }
 
 static void abort_run(struct system *self, enum err err, const struct err_info *info) {
-    if (err == ERR_NONE || self->base.has_failed)
+    if (err == ERR_NONE || self->base.failure != ERR_NONE)
         return;
 
     self->base.failure = err;
     self->base.failure_info = *info;
-    self->base.has_failed = true;
 }
 
 /* Brings the next tick forward if the start or a health check waits for it.  With clients or work
@@ -467,7 +467,6 @@ static int64_t do_pending_work(struct system *self) {
             continue;
         self->has_input[id] = receive(self, id);
         more |= self->has_input[id];
-        cluster->has_failed |= self->host.node[id].process.is_out_of_memory;
     }
 
     track_app_leader(self);
@@ -489,8 +488,6 @@ static int64_t do_pending_work(struct system *self) {
     while (has_event_space(self) && log_follower_emit(&self->follower))
         continue;
 
-    cluster->has_failed |= self->host.is_out_of_memory || self->workload.clients.out_of_memory ||
-                           self->network.connections.out_of_memory;
     /* Wake up at the cluster clock's limit, too, so that the members are frozen when it pauses. */
     const int64_t next_us = time_min(time_min(sim_next_us(sim), self->next_tick_us),
                                      time_min(search_us, cluster->clock.pause_at_us));
@@ -937,10 +934,7 @@ static enum err open_all(struct system *self, struct err_info *info) {
 
 static struct system *new_system(const struct trace_header *header,
                                  const struct system_config *config, struct launcher *launcher) {
-    struct system *self = calloc(1, sizeof *self);
-    if (self == NULL)
-        return NULL;
-
+    struct system *self = xcalloc(1, sizeof *self);
     members_init(&self->members, &self->host, header, config, launcher);
     /* Timers and the last line of stderr are handled as for nodes that are programs. */
     self->kind = (struct node_kind){
@@ -988,8 +982,6 @@ enum err system_open(const struct trace_header *header, const struct system_conf
                      struct launcher *launcher, struct cluster **out, struct err_info *info) {
     struct system *self = new_system(header, config, launcher);
     *out = NULL;
-    if (self == NULL)
-        return cluster_out_of_memory_error(info);
 
     const enum err err = open_all(self, info);
     if (err == ERR_NONE)

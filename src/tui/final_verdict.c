@@ -48,10 +48,9 @@ static void capture_session(struct session *session, const char *label) {
     struct results results;
     results_init(&results, NULL);
     const struct entry *entry = run_entry_add_session(&results, session, now_us, name.data);
-    captured.is_out_of_memory |= entry == NULL;
 
     /* After an error there is no verdict, and the error has been printed. */
-    if (entry != NULL && entry->is_measured) {
+    if (entry->is_measured) {
         entry_blocks_add(&captured, entry, FOR_TERMINAL);
         if (entry->cause == CAUSE_BUSY_MACHINE || has_busy_mark(&entry->summary))
             sections_add_busy_note(&captured, BLOCK_LINES, &entry->summary);
@@ -76,11 +75,7 @@ void final_verdict_capture(const struct dashboard *d) {
     capture_session(&d->comparison->session, label.data);
 }
 
-enum err final_verdict_print(FILE *out) {
-    const enum err err = captured.is_out_of_memory ? ERR_NO_MEMORY : ERR_NONE;
-    if (err == ERR_NONE)
-        terminal_write(&captured, out);
-
+void final_verdict_print(FILE *out) {
+    terminal_write(&captured, out);
     document_free(&captured);
-    return err;
 }

@@ -12,6 +12,7 @@
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/history.h"
 #include "runtime/session/session.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
 #include "tui/dispatch.h"
@@ -223,7 +224,7 @@ static void free_parts(struct dashboard *d) {
     free(d->started.scenario);
 }
 
-bool loop_open(struct dashboard *d, struct session *session, struct next_run *next) {
+void loop_open(struct dashboard *d, struct session *session, struct next_run *next) {
     const struct tui_options *options = &next->options;
     /* The members from script_rows on persist across runs. */
     memset(d, 0, offsetof(struct dashboard, script_rows));
@@ -249,22 +250,17 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     d->speed_permille = d->playback_speed_permille;
     page_reset_all(d, &dashboard_pages);
 
-    d->cells = calloc(1, sizeof *d->cells);
-    d->page_cursor = calloc(1, sizeof *d->page_cursor);
-    d->command_log = calloc(1, sizeof *d->command_log);
-    d->playhead = calloc(1, sizeof *d->playhead);
-    if (d->cells == NULL || d->page_cursor == NULL || d->command_log == NULL ||
-        d->playhead == NULL || !playhead_open(d->playhead, &session->header, !d->is_live)) {
-        free_parts(d);
-        return false;
-    }
+    d->cells = xcalloc(1, sizeof *d->cells);
+    d->page_cursor = xcalloc(1, sizeof *d->page_cursor);
+    d->command_log = xcalloc(1, sizeof *d->command_log);
+    d->playhead = xcalloc(1, sizeof *d->playhead);
+    playhead_open(d->playhead, &session->header, !d->is_live);
 
     d->playhead->history.bytes_max =
         options->history_bytes_max > 0 ? options->history_bytes_max : HISTORY_BYTES_MAX;
     playhead_subscribe(d->playhead, session);
     speed_apply(d);
     dashboard_update_view(d);
-    return true;
 }
 
 void loop_close(struct dashboard *d) {

@@ -8,8 +8,8 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/next_run.h"
 
-/* Initializes a dashboard without opening the display.  Returns false if out of memory. */
-bool loop_open(struct dashboard *d, struct session *session, struct next_run *next);
+/* Initializes a dashboard without opening the display. */
+void loop_open(struct dashboard *d, struct session *session, struct next_run *next);
 /* Runs the dashboard until it exits, then restores the terminal.  A recorded trace opens at at_us,
  * or just before the first violation if at_us is 0.  Shows `warning` first unless it is "".
  * Records the screen to `cast` unless that is NULL.  Returns the exit code.  The caller must report

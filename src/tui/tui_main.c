@@ -22,6 +22,7 @@
 #include "runtime/session/session.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/trace_source.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 #include "tui/draw/ansi.h"
 #include "tui/draw/screenshot.h"
@@ -179,8 +180,7 @@ static int show_session(const char *warning, struct asciicast *cast) {
     if (code != EXIT_PASS)
         return code;
 
-    if (!loop_open(&dashboard, &session, &next))
-        return diagnostics_report(ERR_NO_MEMORY, NULL);
+    loop_open(&dashboard, &session, &next);
 
     code = loop_run(&dashboard, options->at_us, warning, cast->file != NULL ? cast : NULL);
     session_count_unreached(&session);
@@ -260,8 +260,8 @@ static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES
 
     free(next.scenario);
     /* If a later run could not start, the verdict of the previous one is not the result. */
-    if (code != EXIT_USAGE && code != EXIT_ENVIRONMENT && final_verdict_print(stdout) != ERR_NONE)
-        code = exit_code_most_severe(code, diagnostics_report(ERR_NO_MEMORY, NULL));
+    if (code != EXIT_USAGE && code != EXIT_ENVIRONMENT)
+        final_verdict_print(stdout);
 
     /* After a system error, such as a failed write, do not report a second one. */
     if (cast->file != NULL && code != EXIT_ENVIRONMENT) {
@@ -290,10 +290,9 @@ int tui_main(const struct tui_options *options) {
     if (options->is_replay)
         programs_set_trusted(options->settings.programs.command);
 
-    char *script = malloc(SCRIPT_BYTES_MAX);
-    struct asciicast *cast = calloc(1, sizeof *cast);
-    const int code = script != NULL && cast != NULL ? show_runs(options, script, cast)
-                                                    : diagnostics_report(ERR_NO_MEMORY, NULL);
+    char *script = xmalloc(SCRIPT_BYTES_MAX);
+    struct asciicast *cast = xcalloc(1, sizeof *cast);
+    const int code = show_runs(options, script, cast);
     free(script);
     free(cast);
     return no_terminal ? output_end(code) : code;

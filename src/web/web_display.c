@@ -14,6 +14,7 @@
 #include "core/trace/state.h"
 #include "runtime/io/writer.h"
 #include "runtime/session/comparison.h"
+#include "runtime/threads/memory.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/layout.h"
 #include "tui/draw/screenshot.h"
@@ -277,19 +278,14 @@ bool display_draw(const struct cells *cells, enum theme theme) {
 
     apply_browser_theme(d);
 
-    char *json = NULL;
-    size_t length = 0;
-    FILE *out = page_is_ready() ? open_memstream(&json, &length) : NULL;
-    if (out == NULL)
+    if (!page_is_ready())
         return false;
 
-    frame_write(d, was_key_pressed, d->theme != sent.theme, out);
-    const bool is_complete = fclose(out) == 0;
-    if (is_complete)
-        page_frame(json, length);
+    struct memory_stream stream;
+    frame_write(d, was_key_pressed, d->theme != sent.theme, memory_stream_open(&stream));
+    char *json = memory_stream_close(&stream);
+    page_frame(json, stream.bytes);
     free(json);
-    if (!is_complete)
-        return false;
 
     sent = (struct sent){ d->theme, content, d->real_now_us };
     was_key_pressed = false;

@@ -149,9 +149,7 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
     }
 
     const size_t bytes = page_program_write(self->pid, line, length);
-    self->is_out_of_memory |= !buffer_reserve(output, bytes);
-    if (self->is_out_of_memory)
-        return false;
+    buffer_reserve(output, bytes);
 
     page_program_read(output->data + output->end, bytes);
     output->end += bytes;

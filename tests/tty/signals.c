@@ -1,14 +1,17 @@
 /* Tests that every way of ending the program restores the terminal and is reflected in the exit
  * status.  Compares the terminal modes byte by byte, and inspects the output. */
 #include <fcntl.h>
+#include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "core/base/text.h"
 #include "tty/lib_pty.h"
 
 static struct pty pty;
@@ -152,7 +155,41 @@ static void a_slow_pipe_blocks_nothing(void) {
     rmdir(dir);
 }
 
+/* The history of a fast run soon needs another block, which the lowered limit refuses. */
+static void running_out_of_memory_ends_everything(void) {
+    char dir[] = "/tmp/ringleader-test-XXXXXX", variable[64], trace[64];
+    const char *sanitizer = getenv("SAN");
+    if ((sanitizer != NULL && sanitizer[0] != '\0') || mkdtemp(dir) == NULL)
+        return; /* a sanitizer handles the failure itself */
+
+    text_format(variable, sizeof variable, "TMPDIR=%s", dir);
+    text_format(trace, sizeof trace, "%s.jsonl", dir);
+    pty_start(&pty, &(struct pty_options){ .extra = variable },
+              (const char *[]){ "--engine", "sim", "--speed", "10", "--trace", trace, "--", "raft",
+                                NULL });
+    ok(pty_wait_ready(&pty), "no memory: started");
+    const size_t from = pty.length;
+    ok(prlimit(pty.child, RLIMIT_DATA, &(struct rlimit){ 1, 1 }, NULL) == 0, "no memory: limited");
+    const int status = pty_end(&pty);
+    ok(WIFEXITED(status) && WEXITSTATUS(status) == 4, "no memory: exit 4 (status %#x)",
+       (unsigned)status);
+    terminal_is_restored("no memory", from);
+    ok(pty_has(&pty, from, "ringleader: out of memory"), "no memory: it says so");
+    ok(count_lines(trace, "\"event\":\"start\"") > 0 && count_lines(trace, "\"verdict\"") == 0 &&
+           count_lines(trace, "}\n") == count_lines(trace, ""),
+       "no memory: the trace has whole lines, and no verdict");
+
+    /* The guard removes the nodes' directory only after it has killed them. */
+    int waited_ms = 0;
+    for (; rmdir(dir) != 0 && waited_ms < PTY_TIMEOUT_MS; waited_ms += 50)
+        (void)poll(NULL, 0, 50);
+    ok(waited_ms < PTY_TIMEOUT_MS, "no memory: the nodes and their files are gone");
+    pty_close(&pty);
+    unlink(trace);
+}
+
 int main(void) {
+    running_out_of_memory_ends_everything();
     every_end_restores_the_terminal();
     q_and_ctrl_c();
     term_at_any_instant();

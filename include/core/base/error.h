@@ -29,7 +29,7 @@ enum { EXIT_SIGNAL_BASE = 128 }; /* exit code after signal n: 128 + n */
     X(ERR_BUSY, EXIT_INCONCLUSIVE, "the machine is too busy")                                      \
     X(ERR_NO_FD, EXIT_ENVIRONMENT, "no file descriptors left")                                     \
     X(ERR_NO_THREAD, EXIT_ENVIRONMENT, "cannot start a thread")                                    \
-    X(ERR_NO_MEMORY, EXIT_ENVIRONMENT, "out of memory")                                            \
+    X(ERR_NO_MEMORY, EXIT_ENVIRONMENT, "the machine is short of memory")                           \
     X(ERR_NO_TERMINAL, EXIT_ENVIRONMENT, "no usable terminal")                                     \
     X(ERR_UNSUPPORTED, EXIT_ENVIRONMENT, "this machine cannot run such nodes")                     \
     X(ERR_READ, EXIT_ENVIRONMENT, "cannot read")                                                   \

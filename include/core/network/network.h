@@ -67,7 +67,7 @@ struct network {
     int64_t now_us; /* set by the driver; never decreases */
     uint64_t last_message_id;
     uint64_t event_count;
-    enum err err; /* a fatal node error (no process, no memory) that ends the run */
+    enum err err; /* a fatal node error (such as no process) that ends the run */
     struct err_info info;
     struct cuts cuts;
     struct network_link link[NODES_MAX][NODES_MAX]; /* [from][to] */

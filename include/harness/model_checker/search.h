@@ -91,9 +91,8 @@ struct model {
                                  bool is_exclusive, struct successors *out);
     /* Optional.  Called before threads start on a level.  Returns false to end the search. */
     bool (*prepare)(void *context);
-    /* Optional.  Called once for each distinct state, by any thread.  Returns false if out of
-     * memory. */
-    bool (*visit)(void *context, const uint8_t *state, uint32_t number, uint32_t depth);
+    /* Optional.  Called once for each distinct state, by any thread. */
+    void (*visit)(void *context, const uint8_t *state, uint32_t number, uint32_t depth);
     /* Optional.  Looks for violations by random walks, like TLC's simulation mode.  Runs on the
      * calling thread at the start of each level, while the workers run.  Returns true if it found a
      * violation; the search then looks briefly for a shorter counterexample. */
@@ -101,13 +100,13 @@ struct model {
     void *simulate_context;
 };
 
-/* Searches until all states are visited, a violation is found, or a limit is reached; running out
- * of memory counts as a limit.  Returns the visited states for search_build_path(), or NULL if the
- * initial allocation fails.  Joins its threads before it returns. */
+/* Searches until all states are visited, a violation is found, or a limit is reached.  The
+ * memory limit is also reached if the system has no more pages for the states.  Returns the visited
+ * states for search_build_path().  Joins its threads before it returns. */
 struct search *search_run(const struct model *model, const struct search_limits *limits,
                           struct search_stats *stats);
 
-/* Frees what search_run() returned.  NULL is allowed. */
+/* Frees what search_run() returned. */
 void search_close(struct search *self);
 
 struct search_path {
@@ -115,9 +114,8 @@ struct search_path {
     uint64_t *fingerprints; /* of the state after each step; the caller frees it */
 };
 
-/* Finds the shortest path from an initial state to state number `state`.  Returns false if out of
- * memory. */
-bool search_build_path(const struct search *self, uint32_t state, struct search_path *out);
+/* Finds the shortest path from an initial state to state number `state`. */
+void search_build_path(const struct search *self, uint32_t state, struct search_path *out);
 
 /* Returns the 64-bit hash that identifies a state.  It is never 0. */
 uint64_t search_fingerprint(const void *state, size_t bytes);

@@ -26,5 +26,5 @@ enum err file_type_peek(struct lines *file, const char *path, enum file_type *ou
                         struct err_info *info);
 
 /* Detects the type of a regular file.  Pipes, which can be read only once, and directories count as
- * FILE_TYPE_OTHER.  Returns false if out of memory; other errors surface when the file is read. */
-bool file_type_detect(const char *path, enum file_type *out);
+ * FILE_TYPE_OTHER.  Errors surface when the file is read. */
+enum file_type file_type_detect(const char *path);

@@ -18,13 +18,13 @@ struct lines {
     uint64_t line_no;                   /* of the last line returned, from 1 */
 };
 
-/* Opens a file, or stdin for "-".  Errors: ERR_TRACE if the file does not exist, ERR_READ,
- * ERR_NO_MEMORY.  Call lines_close() even after an error. */
+/* Opens a file, or stdin for "-".  Errors: ERR_TRACE if the file does not exist, ERR_READ.
+ * Call lines_close() even after an error. */
 enum err lines_open(struct lines *self, const char *path, size_t bytes_max, struct err_info *info);
 /* Returns the next line, including any newline, valid until the next call.  *bytes is 0 at end of
- * file.  Errors: ERR_TRACE for an overlong line, ERR_READ, ERR_NO_MEMORY. */
+ * file.  Errors: ERR_TRACE for an overlong line, ERR_READ. */
 enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct err_info *info);
-/* Appends more of the file to `unread`.  Errors: ERR_READ, ERR_NO_MEMORY. */
+/* Appends more of the file to `unread`.  Errors: ERR_READ. */
 enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info);
 /* Returns true if lines_next() would block on a pipe.  May wait a few milliseconds. */
 bool lines_would_block(struct lines *self);

@@ -70,8 +70,6 @@ enum err output_close(FILE *file, const char *path, struct err_info *info);
 
 /* Records the errno of the first failed write.  Call after writing to `out`. */
 void output_record_error(FILE *out);
-/* Records that part of stdout was lost to an allocation failure, for output_end() to report. */
-void output_record_out_of_memory(void);
 /* Flushes stdout and returns the final exit code.  A closed pipe (`| head -1`) is not an error.
  * Any other write error is printed, and changes the code to EXIT_ENVIRONMENT unless it is
  * EXIT_VIOLATED. */

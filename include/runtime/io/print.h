@@ -8,7 +8,7 @@
 
 #include "core/trace/summary.h"
 
-/* Prints as fprintf would.  Without memory for a long output, cuts it, and output_end() fails. */
+/* Prints as fprintf would. */
 void print(FILE *out, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 void print_va_list(FILE *out, const char *format, va_list arguments)

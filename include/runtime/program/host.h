@@ -96,7 +96,6 @@ struct host {
     char command[PROGRAM_COMMAND_BYTES];
     struct host_node node[NODES_MAX];
     size_t queued_bytes[NODES_MAX][NODES_MAX]; /* per link */
-    bool is_out_of_memory;                     /* ends the run */
     bool is_deadlock_reported;
     unsigned protocol_errors;               /* union over all nodes */
     struct fault_tolerance fault_tolerance; /* declared in the last `init_ok` */

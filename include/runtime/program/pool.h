@@ -24,7 +24,6 @@ enum reuse_blocker {
 
 /* ---- for the pool's owner, which provides it to runs as launcher.pool ---- */
 
-/* Returns NULL if out of memory. */
 struct process_pool *pool_open(void);
 
 /* Ends the idle processes and frees the pool.  `self` may be NULL. */
@@ -48,8 +47,7 @@ void pool_probe_idle(struct process_pool *self);
 
 /* ---- for runs; each function does nothing if `self` is NULL ---- */
 
-/* Registers a run, borrowing `pool` and `host`.  Returns NULL if `pool` is NULL or has stopped, or
- * if out of memory. */
+/* Registers a run, borrowing `pool` and `host`.  Returns NULL if `pool` is NULL or has stopped. */
 struct pool_run *pool_join(struct process_pool *pool, struct host *host);
 
 /* Assigns an idle process to a node that is about to start.  Returns false if none is available. */

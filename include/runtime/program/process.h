@@ -28,8 +28,7 @@ struct process {
     bool no_terminal;          /* for process_start(): new session, so it cannot open /dev/tty */
     bool has_persistent_log;   /* see process_set_persistent_log() */
     bool is_stopped;
-    bool is_out_of_memory; /* an I/O buffer could not be grown */
-    int wait_status;       /* from waitpid() */
+    int wait_status; /* from waitpid() */
 };
 
 /* Sends the process's stderr to `path`, which must be absolute.  That file is never trimmed, and is
@@ -73,7 +72,7 @@ void process_shut_down(struct process *self, int64_t timeout_ns);
 void process_close(struct process *self);
 
 /* Queues a line for the process's stdin.  `line` must not include the newline.  Returns false if
- * the queue already holds more than PROCESS_BACKLOG_BYTES, or if out of memory. */
+ * the queue already holds more than PROCESS_BACKLOG_BYTES. */
 bool process_write_line(struct process *self, const char *line, size_t length);
 
 enum process_read_result {

@@ -28,7 +28,6 @@ enum response_status {
     RESPONSE_STDIN_UNREAD, /* no response was due, but the program does not read its stdin */
     RESPONSE_EXITED,
     RESPONSE_TOO_LONG,
-    RESPONSE_NO_MEMORY,
 };
 
 /* Timeouts for a response.  The timeout for `init` is longer, to allow for a slow startup. */
@@ -53,7 +52,7 @@ enum response_status response_read(struct response *self, struct process *proces
 enum err response_starved_error(const char *name, struct err_info *info);
 
 /* Appends a line, given without its newline.  Returns RESPONSE_COMPLETE on success, or
- * RESPONSE_TOO_LONG or RESPONSE_NO_MEMORY. */
+ * RESPONSE_TOO_LONG. */
 enum response_status response_add_line(struct response *self, const char *line, size_t length);
 
 /* Iterates over the lines, starting with *at == 0.  Returns false at the end. */

@@ -33,7 +33,7 @@ void diagnostics_add_errors(struct diagnostics *self, const struct statement_err
 int diagnostics_print(const struct diagnostics *self);
 
 /* Prints a single error on stderr, and returns its exit code.  For ERR_NONE and ERR_PIPE_CLOSED,
- * prints nothing and returns EXIT_PASS.  `info` may be NULL. */
+ * prints nothing and returns EXIT_PASS. */
 int diagnostics_report(enum err err, const struct err_info *info);
 
 /* Prints a usage error on stderr, and returns EXIT_USAGE. */

@@ -1,7 +1,7 @@
 /* An in-memory history of a run: every event by number, and the state at any time.
  *
  * Events are stored in blocks; ten minutes of ten nodes take under 40 MB.  The oldest blocks are
- * dropped at `bytes_max`, or when memory runs out.
+ * dropped at `bytes_max`.
  */
 #pragma once
 
@@ -45,13 +45,13 @@ enum history_kind {
 
 enum history_kind history_kind(const struct event *event);
 
-/* Starts an empty history.  Returns false if memory runs out. */
-bool history_open(struct history *self, const struct trace_header *header);
+/* Starts an empty history. */
+void history_open(struct history *self, const struct trace_header *header);
 
 /* Frees the history.  Safe on a closed or zeroed history. */
 void history_close(struct history *self);
 
-/* Appends an event.  It never fails: if memory is short, the oldest events are dropped. */
+/* Appends an event.  At `bytes_max`, the oldest events are dropped. */
 void history_add(struct history *self, const struct event *event);
 
 /* Returns true if the event with this number has been added and not yet dropped. */

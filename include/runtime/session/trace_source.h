@@ -20,7 +20,7 @@ struct trace_source {
     bool is_nonblocking; /* set it to get ENGINE_IDLE instead of blocking on a pipe */
 };
 
-/* Opens a trace and reads its header.  Errors: ERR_READ, ERR_TRACE, ERR_NO_MEMORY.  Nothing is left
+/* Opens a trace and reads its header.  Errors: ERR_READ, ERR_TRACE.  Nothing is left
  * open after an error. */
 enum err trace_source_open(struct trace_source *self, const char *path, struct err_info *info);
 

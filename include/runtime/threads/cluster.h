@@ -48,8 +48,7 @@ struct cluster {
     bool has_started;     /* all nodes are ready, and the clock has started */
     bool is_owner_needed; /* see cluster_request_owner() */
     bool stopping;        /* no more steps */
-    bool has_failed;      /* no more steps; see `failure` */
-    enum err failure;     /* the cause of has_failed; ERR_NONE means out of memory */
+    enum err failure;     /* unless ERR_NONE, there are no more steps */
     struct err_info failure_info;
     int step_events;                /* queued by the current step */
     struct buffer queue;            /* events not yet returned */
@@ -81,8 +80,8 @@ enum engine_status cluster_next_event(struct cluster *self, int64_t until_us, st
  * signal. */
 bool cluster_wait(struct cluster *self, int64_t until_us);
 
-/* Starts emitting EVENT_BUSY whenever the machine is overloaded.  Errors: ERR_NO_MEMORY, ERR_NO_FD,
- * ERR_NO_THREAD. */
+/* Starts emitting EVENT_BUSY whenever the machine is overloaded.  Errors: ERR_NO_FD, ERR_NO_THREAD.
+ */
 enum err cluster_monitor_load(struct cluster *self, struct err_info *info);
 
 int64_t cluster_now_us(struct cluster *self);
@@ -114,9 +113,8 @@ void cluster_close(struct cluster *self); /* stops and frees the cluster */
 /* Initializes a zeroed cluster, paused at time 0 and without threads.  network->kind must be set.
  * Call cluster_close() even after ERR_NO_FD. */
 enum err cluster_init(struct cluster *self, struct network *network, struct err_info *info);
-/* These fill *info and return ERR_NO_MEMORY, ERR_NO_FD and ERR_NO_THREAD respectively.  The last
- * two describe errno.  `name` is what needed the resource, such as "node A". */
-enum err cluster_out_of_memory_error(struct err_info *info);
+/* These describe errno in *info, and return ERR_NO_FD and ERR_NO_THREAD respectively.  `name` is
+ * what needed the resource, such as "node A". */
 
 enum err cluster_descriptor_error(struct err_info *info, const char *name);
 enum err cluster_thread_error(struct err_info *info, const char *name);

@@ -62,5 +62,5 @@ bool sys_has_processes(void);
 
 /* Reads the beginning of a file as a string.  Returns false if there is nothing to read. */
 bool sys_read_file(const char *path, char *out, size_t bytes);
-/* Returns zeroed memory that is shared with forked children, or NULL.  Free it with munmap(). */
+/* Returns zeroed memory that is shared with forked children.  Free it with munmap(). */
 void *sys_shared_memory(size_t bytes);

@@ -70,8 +70,8 @@ enum jump_target {
     JUMP_MARK,  /* a timeline mark */
 };
 
-/* Initializes an empty history.  Borrows `header`.  Returns false if out of memory. */
-bool playhead_open(struct playhead *self, const struct trace_header *header, bool is_recording);
+/* Initializes an empty history.  Borrows `header`. */
+void playhead_open(struct playhead *self, const struct trace_header *header, bool is_recording);
 void playhead_close(struct playhead *self);
 /* Appends an event.  If the history drops the displayed time, moves the playhead to the oldest
  * remaining time. */

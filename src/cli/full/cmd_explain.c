@@ -81,22 +81,19 @@ static int explain_line(const struct options *options) {
     return diagnostics_report(err, &info);
 }
 
-static enum err print_analysis(const struct analysis *analysis, const struct options *options) {
+static void print_analysis(const struct analysis *analysis, const struct options *options) {
     const enum log_report_detail detail =
         options_has(options, "verbose") ? LOG_REPORT_ALL : LOG_REPORT_BRIEF;
     if (options_is(options, "format", "json")) {
         log_report_json_write(stdout, analysis);
-        return ERR_NONE;
+        return;
     }
 
     struct document document = {};
     log_report_add(&document, analysis, detail, NULL);
 
-    const enum err err = document.is_out_of_memory ? ERR_NO_MEMORY : ERR_NONE;
-    if (err == ERR_NONE)
-        terminal_write(&document, stdout);
+    terminal_write(&document, stdout);
     document_free(&document);
-    return err;
 }
 
 static int write_analysis_report(const struct analysis *analysis,
@@ -124,12 +121,12 @@ static int describe_logs(const struct analysis *analysis, const struct options *
         return diagnostics_usage_error("explain: --format %s needs a verdict, and logs have none",
                                        options_text(options, "format"));
 
-    int code = report_files_check(&output.report);
-    if (code == EXIT_PASS)
-        code = diagnostics_report(print_analysis(analysis, options), NULL);
-    if (code == EXIT_PASS && output.report.path_count > 0)
-        code = write_analysis_report(analysis, &output.report);
-    return code;
+    const int code = report_files_check(&output.report);
+    if (code != EXIT_PASS)
+        return code;
+
+    print_analysis(analysis, options);
+    return output.report.path_count > 0 ? write_analysis_report(analysis, &output.report) : code;
 }
 
 /* ---- traces ---- */

@@ -25,6 +25,7 @@
 #include "runtime/io/print.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/subject_program.h"
+#include "runtime/threads/memory.h"
 #include "systems/adapters.h"
 #include "systems/subject/session/stores.h"
 #include "systems/subject/session/systems.h"
@@ -49,12 +50,7 @@ static const char *footnote_marker(const struct builtin *row, struct scenario *s
 }
 
 static void list_scenarios(struct manual *out) {
-    struct scenario *scenario = calloc(1, sizeof *scenario);
-    if (scenario == NULL) {
-        output_record_out_of_memory();
-        return;
-    }
-
+    struct scenario *scenario = xcalloc(1, sizeof *scenario);
     for (const struct builtin *row = builtins; row->name != NULL; row++) {
         if (row == builtins || !text_equal(row->section, row[-1].section))
             manual_print_heading(out, row->section);
@@ -221,7 +217,8 @@ static int list_main(const struct options *options) {
         pager.manual.name_width = 16;
         for (; list->name != NULL; list++)
             manual_print_row(&pager.manual, list->name, list->help);
-        return pager_close(&pager);
+        pager_close(&pager);
+        return EXIT_PASS;
     }
 
     const char *name = options->operands[0];
@@ -239,7 +236,8 @@ static int list_main(const struct options *options) {
     pager_open(&pager);
     pager.manual.name_width = list->width;
     list->print(&pager.manual);
-    return pager_close(&pager);
+    pager_close(&pager);
+    return EXIT_PASS;
 }
 
 const struct subcommand cmd_list = {

@@ -162,9 +162,6 @@ static bool has_failed(const struct exec_result *command) {
 static struct entry *add_entry(const struct cluster_process *self, struct results *results,
                                const struct campaign_run *run) {
     struct entry *entry = run_entry_add(results, run, "with");
-    if (entry == NULL)
-        return NULL;
-
     results->subject = results_copy_string(results, phrases_of(&run->spec.header).name);
     results->totals[SCENARIO_REAL_RUNS] = run->result.has_started;
     entry->repeat_command = results_format_command(results, &(struct command_line_edits){});
@@ -178,18 +175,18 @@ static struct entry *add_entry(const struct cluster_process *self, struct result
 /* Saves the run if it failed or the options ask for it, and closes the reporter. */
 static void save(const struct cluster_process *self, struct reporter *reporter,
                  struct campaign_run *run) {
-    const bool has_not_formed = run != NULL && run->result.cause == CAUSE_NOT_STARTED &&
+    const bool has_not_formed = run->result.cause == CAUSE_NOT_STARTED &&
                                 run->result.err == ERR_NONE; /* an error has been printed */
     const bool is_wanted = has_not_formed || has_failed(&self->command) ||
                            options_has(self->options, "keep") ||
                            options_has(self->options, "report");
-    if (run == NULL || !is_wanted) {
+    if (!is_wanted) {
         results_free(&reporter->results);
         return;
     }
 
     struct entry *entry = add_entry(self, &reporter->results, run);
-    if (has_not_formed && entry != NULL)
+    if (has_not_formed)
         print(stderr, "ringleader: %s\n", entry->reason);
     reporter_add(reporter, entry, run);
     (void)reporter_close(reporter);

@@ -24,6 +24,7 @@
 #include "runtime/io/file_type.h"
 #include "runtime/session/trace_source.h"
 #include "runtime/threads/buffer.h"
+#include "runtime/threads/memory.h"
 
 static const struct results_kind *const kinds[] = { &scenario_results, &survey_results,
                                                     &test_results, NULL };
@@ -57,60 +58,55 @@ static enum err reject_mixed_input(const char *path, const char *description,
                         text_excerpt(path, 200), description);
 }
 
-static enum err add_trace(struct explain_input *self, const char *path) {
-    return buffer_add(&self->trace_paths, path, strlen(path) + 1) ? ERR_NONE : ERR_NO_MEMORY;
+static void add_trace(struct explain_input *self, const char *path) {
+    buffer_add(&self->trace_paths, path, strlen(path) + 1);
 }
 
 /* Also adds a file that cannot be read, so that its error is reported. */
-static enum err add_if_trace(struct explain_input *self, const char *dir, const char *name) {
+static void add_if_trace(struct explain_input *self, const char *dir, const char *name) {
     char *path;
     if (asprintf(&path, "%s%s%s", dir, dir[strlen(dir) - 1] == '/' ? "" : "/", name) < 0)
-        return ERR_NO_MEMORY;
+        out_of_memory();
 
-    enum file_type content;
-    enum err err = file_type_detect(path, &content) ? ERR_NONE : ERR_NO_MEMORY;
-    if (err == ERR_NONE && (content == FILE_TYPE_TRACE || access(path, R_OK) != 0))
-        err = add_trace(self, path);
+    if (file_type_detect(path) == FILE_TYPE_TRACE || access(path, R_OK) != 0)
+        add_trace(self, path);
     free(path);
-    return err;
 }
 
 /* Adds the traces in `dir`, unless `dir` also contains logs.  A --keep directory has its logs in
  * subdirectories. */
-static enum err add_saved_traces(struct explain_input *self, const char *dir) {
+static void add_saved_traces(struct explain_input *self, const char *dir) {
     struct dirent **files;
     const int count = scandir(dir, &files, NULL, alphasort);
+    if (count < 0 && errno == ENOMEM)
+        out_of_memory();
     if (count < 0)
-        return errno == ENOMEM ? ERR_NO_MEMORY : ERR_NONE;
+        return;
 
     bool has_logs = false;
     for (int i = 0; i < count; i++)
         has_logs |= has_extension(files[i]->d_name, ".log");
 
-    enum err err = ERR_NONE;
     for (int i = 0; i < count; i++) {
-        if (err == ERR_NONE && !has_logs && has_extension(files[i]->d_name, ".jsonl"))
-            err = add_if_trace(self, dir, files[i]->d_name);
+        if (!has_logs && has_extension(files[i]->d_name, ".jsonl"))
+            add_if_trace(self, dir, files[i]->d_name);
         free(files[i]);
     }
 
     free(files);
-    return err;
 }
 
-/* Detects the content type of `path` and adds its traces.  A pipe gives FILE_TYPE_EMPTY. */
-static enum err list_path(struct explain_input *self, const char *path, enum file_type *content) {
-    *content = FILE_TYPE_EMPTY;
-    if (!is_pipe(path) && !file_type_detect(path, content))
-        return ERR_NO_MEMORY;
-    if (*content != FILE_TYPE_OTHER)
-        return add_trace(self, path);
+/* Adds the traces of `path`, and returns its content type.  A pipe gives FILE_TYPE_EMPTY. */
+static enum file_type list_path(struct explain_input *self, const char *path) {
+    const enum file_type content = is_pipe(path) ? FILE_TYPE_EMPTY : file_type_detect(path);
+    if (content != FILE_TYPE_OTHER) {
+        add_trace(self, path);
+        return content;
+    }
 
     const size_t bytes = buffer_bytes(&self->trace_paths);
-    const enum err err = add_saved_traces(self, path);
-    if (buffer_bytes(&self->trace_paths) > bytes)
-        *content = FILE_TYPE_TRACE;
-    return err;
+    add_saved_traces(self, path);
+    return buffer_bytes(&self->trace_paths) > bytes ? FILE_TYPE_TRACE : content;
 }
 
 bool explain_input_has_trace(const struct explain_input *self) {
@@ -240,9 +236,7 @@ enum err explain_input_open(struct explain_input *self, const struct explain_req
             return err_describe(info, ERR_USAGE, "%s is a scenario; run it with `ringleader run`",
                                 text_excerpt(path, 200));
 
-        enum file_type content;
-        if (list_path(self, path, &content) != ERR_NONE)
-            return ERR_NO_MEMORY;
+        const enum file_type content = list_path(self, path);
 
         self->has_traces |= content == FILE_TYPE_TRACE;
         has_results |= content == FILE_TYPE_RESULTS;

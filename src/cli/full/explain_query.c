@@ -7,6 +7,7 @@
 
 #include "core/base/error.h"
 #include "core/base/node.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/describe/view.h"
@@ -18,6 +19,7 @@
 #include "core/trace/subject.h"
 #include "runtime/session/history.h"
 #include "runtime/session/explanation_search.h"
+#include "runtime/threads/memory.h"
 
 struct query_context {
     const struct history *history;
@@ -113,9 +115,8 @@ enum err explain_query_execute(const struct history *history, int64_t end_us,
                             option);
     }
 
-    struct query_context *self = history->first_retained == 0 ? calloc(1, sizeof *self) : NULL;
-    if (self == NULL)
-        return ERR_NO_MEMORY;
+    REQUIRE(history->first_retained == 0);
+    struct query_context *self = xcalloc(1, sizeof *self);
 
     const struct state *last = history_newest_view(history)->state;
     self->history = history;

@@ -21,7 +21,7 @@ struct query {
 };
 
 /* Appends the result of `query` for a run that ended at end_us.  Returns ERR_USAGE if the event or
- * node does not exist, or if the subject is polled (a real system or a service).  Returns
- * ERR_NO_MEMORY if out of memory or if `history` has dropped events. */
+ * node does not exist, or if the subject is polled (a real system or a service).  `history`
+ * must not have dropped any event. */
 enum err explain_query_execute(const struct history *history, int64_t end_us,
                                const struct query *query, struct text *out, struct err_info *info);

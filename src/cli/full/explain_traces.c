@@ -34,6 +34,7 @@
 #include "runtime/session/run_header.h"
 #include "runtime/session/subject_builtin.h"
 #include "runtime/session/trace_source.h"
+#include "runtime/threads/memory.h"
 
 enum { TOLERATED_MAX = 3, INCIDENT_LINES_MIN = 10 };
 
@@ -102,21 +103,17 @@ static void replace_limits(struct trace_header *header, const struct settings *l
         header->max_downtime_us = limits->max_downtime_us;
 }
 
-/* Sets up the run record or the history, as needed.  Returns false if out of memory. */
-static bool begin_recording(struct trace_check *self, const struct trace_header *header) {
+/* Sets up the run record or the history, as needed. */
+static void begin_recording(struct trace_check *self, const struct trace_header *header) {
     if (wants_incident(self->request) || wants_timeline(self->request)) {
         self->record = run_record_new(header);
-        return self->record != NULL;
+    } else if (self->request->query != NULL) {
+        history_open(&self->history, header);
+        self->history.bytes_max = SIZE_MAX;
     }
-
-    if (self->request->query != NULL && !history_open(&self->history, header))
-        return false;
-
-    self->history.bytes_max = SIZE_MAX;
-    return true;
 }
 
-static enum err check_trace(struct trace_check *self, struct trace_source *trace) {
+static void check_trace(struct trace_check *self, struct trace_source *trace) {
     const struct traces_request *request = self->request;
     struct run_spec *spec = &self->run.spec;
     spec->recording = trace;
@@ -125,14 +122,11 @@ static enum err check_trace(struct trace_check *self, struct trace_source *trace
     spec->header = trace->header;
     replace_limits(&spec->header, request->limits);
 
-    if (!begin_recording(self, &spec->header))
-        return ERR_NO_MEMORY;
+    begin_recording(self, &spec->header);
 
     event_printer_begin(&self->printer, request->output.out, request->print_level, &spec->header);
     run_execute(spec, &(struct run_observer){ self, .before_event = on_event }, &self->run.result);
     run_record_finish(self->record, self->run.result.end_us);
-    return self->record != NULL && self->record->timeline.is_out_of_memory ? ERR_NO_MEMORY
-                                                                           : ERR_NONE;
 }
 
 /* ---- reporting ---- */
@@ -169,7 +163,6 @@ static int count_free_lines(struct trace_check *self, const struct entry *entry)
 
     const int lines = SHORT_REPORT_LINES_MAX - SETUP_AND_BUSY_LINES - self->tolerated_count -
                       terminal_count_lines(&document);
-    self->results->is_out_of_memory |= document.is_out_of_memory;
     document_free(&document);
     return lines > INCIDENT_LINES_MIN ? lines : INCIDENT_LINES_MIN;
 }
@@ -190,9 +183,7 @@ static void append_incident(struct trace_check *self, struct entry *entry, struc
 /* Appends the incident summary, or the answer to the query, to the entry's failures. */
 static enum err add_details(struct trace_check *self, struct entry *entry, struct err_info *info) {
     const size_t bytes = strlen(entry->incident) + EXPLAIN_INCIDENT_BYTES + EXPLAIN_QUERY_BYTES;
-    char *memory = malloc(bytes);
-    if (memory == NULL)
-        return ERR_NO_MEMORY;
+    char *memory = xmalloc(bytes);
 
     struct text lines = text_init(memory, bytes);
     text_append(&lines, entry->incident);
@@ -232,8 +223,6 @@ static enum err report_trace(struct trace_check *self, struct reporter *reporter
         result->details.incident = (struct incident_summary){};
 
     struct entry *entry = run_entry_add(self->results, &self->run, self->run.name);
-    if (entry == NULL)
-        return ERR_NO_MEMORY;
 
     entry->is_measured = is_read; /* even if the run was interrupted */
     const enum err err = has_details ? add_details(self, entry, info) : ERR_NONE;
@@ -253,10 +242,7 @@ static enum err report_trace(struct trace_check *self, struct reporter *reporter
 
 static enum err explain_next(struct explain_input *input, const struct traces_request *request,
                              struct reporter *reporter, struct err_info *info) {
-    struct trace_check *self = calloc(1, sizeof *self);
-    if (self == NULL)
-        return ERR_NO_MEMORY;
-
+    struct trace_check *self = xcalloc(1, sizeof *self);
     struct campaign_run *run = &self->run;
     self->request = request;
     self->results = &reporter->results;
@@ -273,8 +259,8 @@ static enum err explain_next(struct explain_input *input, const struct traces_re
         err = ERR_USAGE;
     } else {
         if (err == ERR_NONE)
-            err = check_trace(self, &trace);
-        if (err != ERR_NONE)
+            check_trace(self, &trace);
+        else
             run_result_from_error(err, &open_error, &run->result);
 
         err = report_trace(self, reporter, info);

@@ -14,6 +14,7 @@
 
 #include "harness/model_checker/search_graph.h"
 #include "core/base/require.h"
+#include "runtime/threads/memory.h"
 
 #if defined(__linux__)
 #include <sys/mman.h>
@@ -164,7 +165,7 @@ static bool reserve(struct search *self, enum search_array array, uint32_t count
     return is_reserved;
 }
 
-/* Appends a state and its header to a worker's queue.  Returns false if out of memory. */
+/* Appends a state and its header to a worker's queue.  Returns false at a limit. */
 static bool enqueue(struct search *self, struct block_queue *queue, struct queued_state record,
                     const uint8_t *state) {
     const uint32_t bytes = (uint32_t)sizeof record + record.bytes;
@@ -272,7 +273,7 @@ static uint32_t insert_state(struct search_worker *worker, uint64_t fingerprint)
 
 /* Records a fault-free transition.  A single edge is stored inline; with the second, both move to
  * ARRAY_EDGES.  They stay adjacent there, because one worker adds all edges of a state
- * consecutively and reserves enough for any state.  Returns false if out of memory. */
+ * consecutively and reserves enough for any state.  Returns false at a limit. */
 static bool add_edge(struct search_worker *worker, struct state_liveness *from, struct edge edge) {
     struct search *self = worker->search;
     struct range *reserved = &worker->edges;
@@ -300,7 +301,7 @@ static bool add_edge(struct search_worker *worker, struct state_liveness *from, 
  */
 
 /* Inserts the batch into the table and queues its new states, which are counted in *added.
- * Returns false if memory runs out. */
+ * Returns false at a limit. */
 static bool insert_batch(struct search_worker *worker, uint64_t *added) {
     struct search *self = worker->search;
     const struct model *model = self->model;
@@ -340,9 +341,8 @@ static bool insert_batch(struct search_worker *worker, uint64_t *added) {
                                              .bound_ticks = next->bound_ticks };
             if (!enqueue(self, &worker->found, (struct queued_state){ number, next->bytes }, state))
                 return false;
-            if (model->visit != NULL &&
-                !model->visit(model->context, state, number, self->level_depth))
-                return false;
+            if (model->visit != NULL)
+                model->visit(model->context, state, number, self->level_depth);
         }
 
         if (from != NULL && !add_edge(worker, from, (struct edge){ number, next->ticks }))
@@ -575,9 +575,8 @@ struct search *search_run(const struct model *model, const struct search_limits 
         pages = PAGES_MAX;
     const size_t blocks =
         pages * (HUGE_PAGE_BYTES / BLOCK_BYTES); /* few pointers are ever touched */
-    struct search *self = malloc(sizeof *self + (pages + ARRAY_COUNT * blocks) * sizeof(uint8_t *));
-    if (self == NULL)
-        return NULL;
+    struct search *self =
+        xmalloc(sizeof *self + (pages + ARRAY_COUNT * blocks) * sizeof(uint8_t *));
 
     struct search_worker workers[SEARCH_JOBS_MAX] = {};
     *self = (struct search){
@@ -588,20 +587,17 @@ struct search *search_run(const struct model *model, const struct search_limits 
 
     self->states_max = limits->states_max;
     pthread_mutex_init(&self->lock, NULL);
-    bool ready = true;
     /* A batch is flushed only between states, so it needs space for the successors of one more.
      * Most of that is never touched. */
     const size_t capacity = BATCH_SIZE + model->successors_max;
     for (int i = 0; i < limits->jobs; i++) {
         struct search_worker *worker = &self->workers[i];
         worker->search = self;
-        worker->batch.items = malloc(capacity * sizeof *worker->batch.items);
-        worker->batch.states = malloc(capacity * model->state_bytes_max);
-        ready = ready && worker->batch.items != NULL && worker->batch.states != NULL;
+        worker->batch.items = xmalloc(capacity * sizeof *worker->batch.items);
+        worker->batch.states = xmalloc(capacity * model->state_bytes_max);
     }
 
-    if (ready)
-        breadth_first_search(self);
+    breadth_first_search(self);
 
     for (int i = 0; i < limits->jobs; i++) {
         free(workers[i].batch.items);
@@ -610,36 +606,25 @@ struct search *search_run(const struct model *model, const struct search_limits 
 
     self->workers = NULL;
     *stats = self->stats;
-    if (ready)
-        return self;
-
-    search_close(self);
-    return NULL;
+    return self;
 }
 
 void search_close(struct search *self) {
-    if (self == NULL)
-        return;
     for (uint32_t i = 0; i < self->page_count; i++)
         free(self->pointers[i]);
     pthread_mutex_destroy(&self->lock);
     free(self);
 }
 
-bool search_build_path(const struct search *self, uint32_t state, struct search_path *out) {
+void search_build_path(const struct search *self, uint32_t state, struct search_path *out) {
     uint32_t at = state;
     for (out->length = 0; at >= self->initial_number_end; out->length++)
         at = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);
     out->initial_index = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);
-    /* Allocate one more, so that an empty path does not yield NULL. */
-    out->fingerprints = calloc(out->length + 1, sizeof *out->fingerprints);
-    if (out->fingerprints == NULL)
-        return false;
+    out->fingerprints = xcalloc(out->length, sizeof *out->fingerprints);
 
     for (uint32_t i = out->length; i-- > 0;) {
         out->fingerprints[i] = fingerprint_of(self, state);
         state = *(const uint32_t *)search_at(self, ARRAY_PARENTS, state);
     }
-
-    return true;
 }

@@ -31,6 +31,7 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/property.h"
+#include "runtime/threads/memory.h"
 
 enum {
     PARALLEL_MIN_STATES = 1024,
@@ -142,13 +143,11 @@ struct model election_model(struct explore_config *config) {
 
 /* Converts a list of fingerprints into a path, by expanding each state again and finding the move
  * to the next.  From step fault_free_from on, only fault-free moves are used.  Appends the last
- * state's violating move, if any.  Returns false if out of memory. */
-static bool find_moves(const struct search_path *states, uint32_t fault_free_from,
+ * state's violating move, if any. */
+static void find_moves(const struct search_path *states, uint32_t fault_free_from,
                        struct explore_path *path) {
     struct successor next[MOVES_MAX];
-    uint8_t state[PACK_BYTES_MAX], *buffer = malloc(MOVES_MAX * sizeof state);
-    if (buffer == NULL)
-        return false;
+    uint8_t state[PACK_BYTES_MAX], *buffer = xmalloc(MOVES_MAX * sizeof state);
 
     /* `state` is the current packed state, and `buffer` holds its successors back to back.  Only
      * the config of *path is read. */
@@ -183,12 +182,11 @@ static bool find_moves(const struct search_path *states, uint32_t fault_free_fro
     }
 
     free(buffer);
-    return true;
 }
 
 /* Checks recovery after a complete search, and stores any counterexample and its description in
- * *out.  Returns false if out of memory. */
-static bool check_liveness(struct search *search, struct explore_result *out) {
+ * *out. */
+static void check_liveness(struct search *search, struct explore_result *out) {
     struct explore_path *path = &out->path;
     struct liveness_violation livelock;
 
@@ -198,10 +196,11 @@ static bool check_liveness(struct search *search, struct explore_result *out) {
                           &livelock);
     out->stats = search->stats;
     const bool violated = out->liveness.is_checked && livelock.kind != LIVENESS_OK;
-    const bool found = !violated || find_moves(&livelock.path, livelock.fault_free_from, path);
+    if (violated)
+        find_moves(&livelock.path, livelock.fault_free_from, path);
     free(livelock.path.fingerprints);
     if (!violated)
-        return true;
+        return;
 
     out->is_violated = true;
 
@@ -224,10 +223,9 @@ static bool check_liveness(struct search *search, struct explore_result *out) {
     }
 
     path->violation = violations.items[0];
-    return found;
 }
 
-bool explore_run(const struct explore_config *config, const struct search_limits *limits,
+void explore_run(const struct explore_config *config, const struct search_limits *limits,
                  struct explore_result *out) {
     *out = (struct explore_result){ .path = { .config = *config, .loop_start = -1 } };
     struct explore_config fixed = *config; /* the path changes while threads run */
@@ -239,20 +237,18 @@ bool explore_run(const struct explore_config *config, const struct search_limits
     model.simulate_context = &walks;
 
     struct search *search = search_run(&model, limits, &out->stats);
-    bool done = search != NULL;
-    if (done && out->stats.violation_rank != 0) {
+    if (out->stats.violation_rank != 0) {
         struct search_path states;
         out->is_violated = true;
         out->stats.depth++; /* the violating move counts */
-        done = search_build_path(search, out->stats.violating_state, &states) &&
-               find_moves(&states, states.length, &out->path);
+        search_build_path(search, out->stats.violating_state, &states);
+        find_moves(&states, states.length, &out->path);
         free(states.fingerprints);
-    } else if (done && config->checks_liveness && out->stats.limit_reached == LIMIT_NONE) {
-        done = check_liveness(search, out);
+    } else if (config->checks_liveness && out->stats.limit_reached == LIMIT_NONE) {
+        check_liveness(search, out);
     }
 
     search_close(search);
-    return done;
 }
 
 /* ---- replaying a path ----
@@ -471,8 +467,8 @@ void explore_shrink(struct explore_result *result, const struct search_limits *l
              * pack. */
             if (!explore_configure(&config, EXPLORE_UNIT_US))
                 continue;
-            if (!explore_run(&config, &shrink_limits, &attempt_result) ||
-                !attempt_result.is_violated)
+            explore_run(&config, &shrink_limits, &attempt_result);
+            if (!attempt_result.is_violated)
                 continue;
             if (attempt_result.path.violation.property != property)
                 continue;

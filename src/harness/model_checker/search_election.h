@@ -45,13 +45,12 @@ struct explore_result {
     struct explore_path path; /* if violated */
 };
 
-/* Explores and checks all states within the bounds.  The verdict is out->is_violated.  Returns
- * false if out of memory; reaching a limit is not an error.
+/* Explores and checks all states within the bounds.  The verdict is out->is_violated.
  *
  * Random walks run alongside a large search.  Their counterexample is already in *out when
  * limits->progress is called.
  */
-bool explore_run(const struct explore_config *config, const struct search_limits *limits,
+void explore_run(const struct explore_config *config, const struct search_limits *limits,
                  struct explore_result *out);
 
 /* Shrinks the counterexample with a few short searches for the same violation with fewer faults or

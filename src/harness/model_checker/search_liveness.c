@@ -20,6 +20,7 @@
 #include "harness/model_checker/search.h"
 #include "harness/model_checker/search_election.h"
 #include "harness/model_checker/search_graph.h"
+#include "runtime/threads/memory.h"
 
 /* A state's status is 0 at first, its frame's lowlink while it is on the stack, and then DONE |
  * result. */
@@ -253,11 +254,12 @@ static uint32_t follow_slowest(struct search *self) {
 }
 
 /* Builds the counterexample: the path to `state`, followed by its cycle or its slowest recovery,
- * depending on out->kind.  Returns false at a limit or if out of memory. */
+ * depending on out->kind.  Returns false at a limit. */
 static bool build_counterexample(struct search *self, uint32_t state,
                                  struct liveness_violation *out) {
     struct search_path *path = &out->path;
-    if (!search_build_path(self, state, path) || !push(self, 1, state, 0))
+    search_build_path(self, state, path);
+    if (!push(self, 1, state, 0))
         return false;
 
     /* Unbounded terms need no more steps: this state leaves the bounds. */
@@ -273,13 +275,9 @@ static bool build_counterexample(struct search *self, uint32_t state,
     for (uint32_t at = end; at > 1; at = frame_at(self, at)->caller)
         path->length++;
 
-    uint64_t *longer = realloc(path->fingerprints, (path->length + 1) * sizeof *longer);
-    if (longer == NULL)
-        return false;
-
-    path->fingerprints = longer;
+    path->fingerprints = xrealloc(path->fingerprints, path->length * sizeof *path->fingerprints);
     for (uint32_t at = end, i = path->length; at > 1; at = frame_at(self, at)->caller)
-        longer[--i] = fingerprint_of(self, frame_at(self, at)->state);
+        path->fingerprints[--i] = fingerprint_of(self, frame_at(self, at)->state);
     return end != 0;
 }
 
@@ -305,7 +303,4 @@ void search_check_liveness(struct search *self, bool reports_unbounded_terms,
         stats->bound_ticks = liveness_of(self, worst)->bound_ticks;
 
     stats->is_checked = out->kind == LIVENESS_OK || build_counterexample(self, worst, out);
-    /* A failure without a search limit means that an allocation failed. */
-    if (!stats->is_checked && !self->should_stop)
-        self->stats.limit_reached = LIMIT_MEMORY;
 }

@@ -24,6 +24,7 @@
 #include "runtime/program/process.h"
 #include "runtime/program/reported_state.h"
 #include "runtime/threads/buffer.h"
+#include "runtime/threads/memory.h"
 
 enum {
     INITIAL_ENTRIES = 1024,
@@ -49,27 +50,17 @@ static_assert(1LL * SEED_UNIT * SEEDS_PER_NODE * EXPLORE_NODES_MAX <= INT32_MAX,
 uint16_t cache_set_error(struct cache *self, enum err err, const char *text) {
     if (self->err != ERR_NONE)
         return 0;
-    if (text == NULL)
-        text = "out of memory for the search";
     self->err = err_describe(&self->info, err, "%s", text);
     return 0;
 }
 
-void *cache_check_allocation(struct cache *self, void *memory) {
-    if (memory == NULL)
-        cache_set_error(self, ERR_NO_MEMORY, NULL);
-    return memory;
-}
-
-uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, uint32_t number) {
+uint32_t cache_index_add(struct index *index, uint64_t key, uint32_t number) {
     /* Double the table before it gets more than half full. */
     const struct index old = *index;
     const uint32_t size = old.entries == NULL ? 0 : old.mask + 1;
     if (old.entries == NULL || 2 * (old.count + 1) > size) {
         const uint32_t larger = size == 0 ? INITIAL_ENTRIES : 2 * size;
-        struct index_entry *entry = calloc(larger, sizeof *entry);
-        if (entry == NULL)
-            return cache_set_error(self, ERR_NO_MEMORY, NULL);
+        struct index_entry *entry = xcalloc(larger, sizeof *entry);
 
         *index = (struct index){ entry, larger - 1, old.count };
         /* Free entries have the key 0, which no caller uses, so copying them changes nothing. */
@@ -168,13 +159,9 @@ uint16_t cache_intern_value(struct cache *self, const char *json, const uint8_t 
             "counters from messages and `memory`");
     }
 
-    char *copy = strdup(text.data);
-    if (copy == NULL)
-        return cache_set_error(self, ERR_NO_MEMORY, NULL);
-
-    self->value[++self->value_count] = copy;
-    self->memory_bytes += text.length + 1 + sizeof copy;
-    return (uint16_t)cache_index_add(self, &self->value_index, key, self->value_count);
+    self->value[++self->value_count] = xstrdup(text.data);
+    self->memory_bytes += text.length + 1 + sizeof *self->value;
+    return (uint16_t)cache_index_add(&self->value_index, key, self->value_count);
 }
 
 uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool is_exclusive) {
@@ -195,7 +182,7 @@ uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool i
         self->set[with] = (struct value_set){ value, set };
     }
 
-    return (uint16_t)cache_index_add(self, &self->set_index, key, with);
+    return (uint16_t)cache_index_add(&self->set_index, key, with);
 }
 
 uint16_t cache_intern_local(struct cache *self, const struct local_state *local) {
@@ -211,7 +198,7 @@ uint16_t cache_intern_local(struct cache *self, const struct local_state *local)
 
     memcpy(&self->local[++self->local_count], local, offsetof(struct local_state, after_crash));
     self->memory_bytes += sizeof *local;
-    return (uint16_t)cache_index_add(self, &self->local_index, key, self->local_count);
+    return (uint16_t)cache_index_add(&self->local_index, key, self->local_count);
 }
 
 /* Returns the local state of a crashed node: its stored value and the reported fields that survive
@@ -291,9 +278,7 @@ static void list_outcomes(struct cache *self, struct cached_step *step,
         first = end + 1;
     }
 
-    step->outcome = cache_check_allocation(self, malloc(count * sizeof outcome[0]));
-    if (step->outcome == NULL)
-        return;
+    step->outcome = xmalloc(count * sizeof outcome[0]);
 
     memcpy(step->outcome, outcome, count * sizeof outcome[0]);
     step->outcome_count = count;
@@ -442,9 +427,9 @@ static void write_input(struct cache *self, const struct local_state *local, uin
 
     text_append_char(&line, '}');
     REQUIRE(!line.truncated);
-    /* Fails only if the line cannot be queued.  A program's exit is detected when reading. */
+    /* A program's exit is detected when reading. */
     if (!process_write_line(&self->process[local->node], line.data, line.length))
-        cache_set_error(self, ERR_NO_MEMORY, NULL);
+        cache_set_error(self, ERR_USAGE, "a node responds without reading its stdin");
 }
 
 /* Replaces a process with the spare, and starts a new spare. */
@@ -510,13 +495,9 @@ static void query_program(struct cache *self, struct cached_step *step, enum que
     if (step->response_status == RESPONSE_EXITED) {
         struct text exit = text_local(EVENT_TEXT_BYTES);
         process_describe_exit(process, &exit);
-        step->exit_description = strdup(exit.data);
-        if (step->exit_description == NULL)
-            step->response_status = RESPONSE_NO_MEMORY;
+        step->exit_description = xstrdup(exit.data);
     }
 
-    if (step->response_status == RESPONSE_NO_MEMORY)
-        cache_set_error(self, ERR_NO_MEMORY, NULL);
     parse_response(self, step);
 }
 
@@ -631,13 +612,8 @@ uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind
     if (known != 0 || self->err != ERR_NONE)
         return known;
     /* Step 0 is unused.  The array doubles whenever the next number is a power of two. */
-    if ((self->step_count & (self->step_count + 1)) == 0) {
-        struct cached_step *larger =
-            realloc(self->step, 2 * (self->step_count + 1) * sizeof *larger);
-        if (larger == NULL)
-            return cache_set_error(self, ERR_NO_MEMORY, NULL);
-        self->step = larger;
-    }
+    if ((self->step_count & (self->step_count + 1)) == 0)
+        self->step = xrealloc(self->step, 2 * (self->step_count + 1) * sizeof *self->step);
 
     struct cached_step *step = &self->step[++self->step_count];
     const struct local_state *node = &self->local[query.local];
@@ -682,7 +658,7 @@ uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind
     if (step->is_invalid && speculative)
         return self->step_count;
 
-    return cache_index_add(self, &self->step_index, query_key(query), self->step_count);
+    return cache_index_add(&self->step_index, query_key(query), self->step_count);
 }
 
 uint32_t cache_first_step(struct cache *self, uint8_t node) {

@@ -129,14 +129,11 @@ struct cache {
     char line[2 * HOST_LINE_BYTES];
 };
 
-/* Records the first error.  A NULL `text` means out of memory.  Returns 0. */
+/* Records the first error.  Returns 0. */
 uint16_t cache_set_error(struct cache *self, enum err err, const char *text);
 
-/* Returns `memory`, the result of an allocation, and records an error if it is NULL. */
-void *cache_check_allocation(struct cache *self, void *memory);
-
-/* Inserts `number` under a new key and returns it.  Records an error if out of memory. */
-uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, uint32_t number);
+/* Inserts `number` under a new key and returns it. */
+uint32_t cache_index_add(struct index *index, uint64_t key, uint32_t number);
 
 /* Terminates the processes and frees everything the cache owns. */
 void cache_close(struct cache *self);

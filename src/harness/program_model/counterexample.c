@@ -30,6 +30,7 @@
 #include "runtime/session/history.h"
 #include "runtime/session/trace_file.h"
 #include "runtime/session/explanation_search.h"
+#include "runtime/threads/memory.h"
 
 /* Time unit for displaying the built-in election: a tick is 10 ms, or 12 ms with clock drift, so
  * that local times are round numbers too. */
@@ -192,8 +193,7 @@ static enum err replay_election(struct path_writer *self, FILE *trace, struct er
     /* A hop within one tick takes zero time in the model, but not in a trace. */
     if (header->cluster.timers.hop_us == 0)
         header->cluster.timers.hop_us = 1;
-    if (!history_open(&self->history, header))
-        return err_describe(info, ERR_NO_MEMORY, "out of memory");
+    history_open(&self->history, header);
 
     /* A liveness violation shows only in the state graph.  The trace checkers must confirm all
      * others. */
@@ -264,7 +264,7 @@ static void print_program_event(struct path_writer *self, const struct event *ev
                      line.data);
 }
 
-static enum err replay_programs(struct path_writer *self, FILE *trace, struct err_info *info) {
+static void replay_programs(struct path_writer *self, FILE *trace) {
     struct program_check *check = &self->check->program;
     text_appendf(&self->steps, "   0  %8s  all nodes start\n", short_time(0).data);
     self->lines = 1;
@@ -272,7 +272,7 @@ static enum err replay_programs(struct path_writer *self, FILE *trace, struct er
     monitor_init(&self->monitor, &check->header, &self->checked_sink);
     self->monitor.checked_properties = UINT32_C(1) << check->violated_property;
     trace_file_begin(&self->trace, &check->header, trace);
-    const bool replayed = program_replay(check, &self->monitor.sink);
+    program_replay(check, &self->monitor.sink);
 
     /* Advance time past any pending checker deadline, for example when two nodes have just begun to
      * lead.  TIME_DISTANT_PAST means that there is none. */
@@ -280,7 +280,6 @@ static enum err replay_programs(struct path_writer *self, FILE *trace, struct er
     if (pending_us != TIME_DISTANT_PAST)
         monitor_check_deadlines(&self->monitor, pending_us + 1);
     trace_file_end(&self->trace, &self->monitor.verdict);
-    return replayed ? ERR_NONE : err_describe(info, ERR_NO_MEMORY, "out of memory");
 }
 
 static void on_checked_event(struct event_sink *sink, const struct event *event) {
@@ -300,17 +299,18 @@ static void on_checked_event(struct event_sink *sink, const struct event *event)
 
 enum err counterexample_replay(struct model_check *check, struct err_info *info) {
     static const char truncation_note[] = "\nthe remaining steps are in the trace\n";
-    struct path_writer *self = calloc(1, sizeof *self);
-    if (self == NULL)
-        return err_describe(info, ERR_NO_MEMORY, "out of memory");
+    struct path_writer *self = xcalloc(1, sizeof *self);
 
     self->checked_sink.put = on_checked_event;
     self->check = check;
     self->steps = text_init(check->steps_text, sizeof check->steps_text - sizeof truncation_note);
 
     FILE *trace = check->trace_path != NULL ? fopen(check->trace_path, "we") : NULL;
-    const enum err err = model_check_has_programs(check) ? replay_programs(self, trace, info)
-                                                         : replay_election(self, trace, info);
+    enum err err = ERR_NONE;
+    if (model_check_has_programs(check))
+        replay_programs(self, trace);
+    else
+        err = replay_election(self, trace, info);
     check->has_trace = trace != NULL && fclose(trace) == 0 && self->trace.write_errno == 0;
     if (self->steps.truncated)
         text_copy(check->steps_text + self->steps.length, sizeof truncation_note, truncation_note);

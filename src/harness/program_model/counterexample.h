@@ -5,5 +5,5 @@
 #include "core/base/error.h"
 
 /* Replays the counterexample through the trace checkers, and fills in the rest of *check.  Errors:
- * ERR_NO_MEMORY; ERR_TRACE if the checkers find no violation. */
+ *  ERR_TRACE if the checkers find no violation. */
 enum err counterexample_replay(struct model_check *check, struct err_info *info);

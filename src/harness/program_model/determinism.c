@@ -12,6 +12,7 @@
 #include "core/base/text.h"
 #include "runtime/program/response.h"
 #include "runtime/program/node_protocol.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 
 enum {
@@ -258,10 +259,8 @@ bool determinism_verify_memory(struct cache *cache, const uint32_t *path, size_t
                                unsigned vary_flags, struct memory_gap *gap) {
     /* The longest tour has the `init`, the path, each step with a detour, and the random walk. */
     const size_t steps = cache->step_count + 1, longest = 1 + length + 2 * steps + RANDOM_STEPS;
-    struct transition_tour tour = { .step = calloc(longest + 2 * steps + CACHE_IDS_MAX + 1,
-                                                   sizeof *tour.step) };
-    if (cache_check_allocation(cache, tour.step) == NULL)
-        return true;
+    struct transition_tour tour = { .step = xcalloc(longest + 2 * steps + CACHE_IDS_MAX + 1,
+                                                    sizeof *tour.step) };
 
     tour.next = tour.step + longest;
     tour.pending = tour.next + steps;

@@ -30,6 +30,7 @@
 #include "core/trace/property.h"
 #include "core/trace/term.h"
 #include "runtime/program/reported_state.h"
+#include "runtime/threads/memory.h"
 
 /* The fault budget has four bits per kind of fault.  Each constant is one fault of its kind. */
 enum { KILL_UNIT = 1, LOSS_UNIT = 1 << 4, DUPLICATE_UNIT = 1 << 8, RESIGN_UNIT = 1 << 12 };
@@ -81,13 +82,8 @@ int model_fault_count(const struct explorer *self, const uint16_t *state) {
 }
 
 struct transition *model_extend_path(struct explorer *self) {
-    struct transition *path = cache_check_allocation(
-        &self->cache, realloc(self->path, (self->check->step_count + 2) * sizeof *path));
-    if (path == NULL)
-        return NULL;
-
-    self->path = path;
-    path += ++self->check->step_count;
+    self->path = xrealloc(self->path, (self->check->step_count + 2) * sizeof *self->path);
+    struct transition *path = &self->path[++self->check->step_count];
     *path = path[-1];
     return path;
 }

@@ -172,5 +172,5 @@ struct lost_sends model_lost_sends(const struct explorer *self, const uint16_t *
 /* Returns the number of faults on the path to a state. */
 int model_fault_count(const struct explorer *self, const uint16_t *state);
 
-/* Appends a copy of the last move to self->path and returns it, or NULL if out of memory. */
+/* Appends a copy of the last move to self->path and returns it. */
 struct transition *model_extend_path(struct explorer *self);

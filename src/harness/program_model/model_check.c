@@ -24,15 +24,14 @@ static enum model_check_outcome outcome_of_election(const struct model_check *se
     return is_partial ? MODEL_CHECK_PARTIAL : MODEL_CHECK_PASSED;
 }
 
-static enum err search_election(struct model_check *self, struct err_info *info) {
+static void search_election(struct model_check *self) {
     const struct explore_config *config = &self->request.config;
     if (model_request_configure(&self->request, &self->rejection) != ERR_NONE) {
         self->outcome = MODEL_CHECK_REJECTED;
-        return ERR_NONE;
+        return;
     }
 
-    if (!explore_run(config, &self->request.limits, &self->election))
-        return err_describe(info, ERR_NO_MEMORY, "out of memory for the search");
+    explore_run(config, &self->request.limits, &self->election);
 
     self->stats = self->election.stats;
     self->steps_before_shrinking = self->election.path.length;
@@ -42,8 +41,6 @@ static enum err search_election(struct model_check *self, struct err_info *info)
     else if (!self->election.liveness.is_checked)
         self->unchecked.reason[PROPERTY_RECOVERY] =
             config->checks_liveness ? UNCHECKED_STOPPED : UNCHECKED_NEEDS_LIVENESS;
-
-    return ERR_NONE;
 }
 
 /* ---- programs ---- */
@@ -130,8 +127,11 @@ enum property model_check_failed_property(const struct model_check *self) {
 enum err model_check_run(struct model_check *self, struct err_info *info) {
     const int64_t start_us = clock_now_us();
     char command[PROGRAM_COMMAND_BYTES];
-    enum err err = model_check_has_programs(self) ? search_programs(self, command, info)
-                                                  : search_election(self, info);
+    enum err err = ERR_NONE;
+    if (model_check_has_programs(self))
+        err = search_programs(self, command, info);
+    else
+        search_election(self);
     self->search_us = clock_now_us() - start_us;
     self->is_from_simulation =
         self->election.path.is_from_simulation || self->program.is_from_simulation;

@@ -49,8 +49,7 @@ struct model_check {
     char steps_text[COUNTEREXAMPLE_TEXT_BYTES]; /* one or more lines per step */
 };
 
-/* Runs the model checker.  Errors: ERR_NO_MEMORY, and those of starting a program and of
- * counterexample_replay(). */
+/* Runs the model checker.  Errors: those of starting a program and of counterexample_replay(). */
 enum err model_check_run(struct model_check *self, struct err_info *info);
 
 /* Returns the violated property, or PROPERTY_COUNT. */

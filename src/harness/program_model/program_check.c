@@ -34,6 +34,7 @@
 #include "core/trace/term.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/process.h"
+#include "runtime/threads/memory.h"
 
 enum {
     SET_PASS_STATES = 1 << 20, /* state limit of the first pass with message sets */
@@ -51,8 +52,7 @@ static void reconstruct_path(struct move_scope scope, const struct search *searc
                              uint8_t violated) {
     struct explorer *self = scope.explorer;
     struct search_path states;
-    if (!search_build_path(search, state, &states))
-        cache_set_error(&self->cache, ERR_NO_MEMORY, NULL);
+    search_build_path(search, state, &states);
     const uint32_t steps = states.length + (violated != PROPERTY_COUNT);
     while (self->check->step_count < steps && self->cache.err == ERR_NONE)
         (void)model_extend_path(self);
@@ -120,8 +120,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     struct search_limits pass_limits = limits;
     if (states < limits.states_max)
         pass_limits.states_max = states;
-    struct search *search =
-        cache_check_allocation(&self->cache, search_run(&model, &pass_limits, &check->stats));
+    struct search *search = search_run(&model, &pass_limits, &check->stats);
     check->has_seen_leader = self->has_seen_leader;
 
     const bool valid = self->cache.err == ERR_NONE && (!symmetric || symmetry_verify(self));
@@ -224,8 +223,10 @@ static bool search_random_walks(struct explorer *self, struct search_limits limi
         return true;
 
     check->violated_property = (enum property)best[length].action.violated_property;
-    while (check->step_count < length && model_extend_path(self) != NULL)
-        self->path[check->step_count] = best[check->step_count];
+    while (check->step_count < length) {
+        struct transition *last = model_extend_path(self);
+        *last = best[check->step_count];
+    }
     return true;
 }
 
@@ -494,9 +495,7 @@ static void diagnose_difference(struct explorer *self, const uint32_t *steps, un
 static void verify_memory(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
-    uint32_t *steps = cache_check_allocation(cache, calloc(check->step_count + 1, sizeof *steps));
-    if (steps == NULL)
-        return;
+    uint32_t *steps = xcalloc(check->step_count + 1, sizeof *steps);
 
     for (uint32_t i = 0; i < check->step_count; i++)
         steps[i] = self->path[i + 1].action.step;
@@ -604,16 +603,14 @@ static void summarize(struct explorer *self) {
 static enum err run_with_method(struct program_check *check, const char *command,
                                 struct launcher *launcher, const struct search_limits *limits,
                                 struct err_info *info) {
-    struct explorer *self = calloc(1, sizeof *self); /* large, but mostly untouched */
-    if (self == NULL)
-        return err_describe(info, ERR_NO_MEMORY, "out of memory for the search");
+    struct explorer *self = xcalloc(1, sizeof *self); /* large, but mostly untouched */
 
     struct cache *cache = &self->cache;
     check->violated_property = PROPERTY_COUNT;
     check->explorer = self;
     pthread_mutex_init(&self->lock, NULL);
     self->check = check;
-    self->path = cache_check_allocation(cache, malloc(sizeof *self->path));
+    self->path = xmalloc(sizeof *self->path);
     cache->header = &check->header;
     cache->config = &check->config;
     cache->method = check->method;

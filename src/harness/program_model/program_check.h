@@ -71,7 +71,7 @@ struct program_check {
 
 /* Runs the check.  Borrows `command` and `launcher` until program_check_close(), which must be
  * called even after an error.  Errors: ERR_USAGE (the programs cannot be explored),
- * ERR_START_FAILED, ERR_BUDGET, ERR_NO_MEMORY, and those of process_start(). */
+ * ERR_START_FAILED, ERR_BUDGET,  and those of process_start(). */
 enum err program_check_run(struct program_check *self, const char *command,
                            struct launcher *launcher, const struct search_limits *limits,
                            struct err_info *info);

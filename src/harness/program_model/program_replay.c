@@ -22,6 +22,7 @@
 #include "runtime/program/response.h"
 #include "runtime/program/host.h"
 #include "runtime/program/node_protocol.h"
+#include "runtime/threads/memory.h"
 
 /* Feeds the cached response of an action to the host, which emits the events.  Dropped messages,
  * crashes and invalid responses are handled as in a real run.  `before` is the state before the
@@ -125,12 +126,10 @@ static void replay_action(const struct explorer *self, struct host *host, struct
         ENSURE(sim_deliver(sim, action.kind == ACTION_DUPLICATE ? sim_duplicate(sim, id) : id));
 }
 
-bool program_replay(struct program_check *check, struct event_sink *sink) {
+void program_replay(struct program_check *check, struct event_sink *sink) {
     struct explorer *self = check->explorer;
     const bool stuck = check->violated_property == PROPERTY_RECOVERY;
-    struct host *host = calloc(1, sizeof *host);
-    if (host == NULL)
-        return false;
+    struct host *host = xcalloc(1, sizeof *host);
 
     struct network *network = &host->sim.network;
     host_init(host, &check->header, self->cache.command, self->cache.launcher);
@@ -182,5 +181,4 @@ bool program_replay(struct program_check *check, struct event_sink *sink) {
         network_emit_note(network, NOTE_PLAIN, end);
     host_close(host, 0);
     free(host);
-    return true;
 }

@@ -10,6 +10,5 @@
 /* The recovery deadline of the replayed run, which is longer than any counterexample. */
 #define PROGRAM_REPLAY_RECOVERY_US (100 * US_PER_S)
 
-/* Emits the events of the counterexample.  Call before program_check_close().  Returns false if out
- * of memory. */
-bool program_replay(struct program_check *check, struct event_sink *sink);
+/* Emits the events of the counterexample.  Call before program_check_close(). */
+void program_replay(struct program_check *check, struct event_sink *sink);

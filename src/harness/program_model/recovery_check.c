@@ -39,7 +39,7 @@ static size_t quiescent_state_bytes(const struct explorer *self) {
     return sizeof(struct quiescent_state) + ((size_t)self->state_length + 3) / 4 * sizeof(uint64_t);
 }
 
-bool recovery_check_visit(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
+void recovery_check_visit(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
     struct explorer *self = ((const struct move_scope *)context)->explorer;
     const uint16_t *state = (const uint16_t *)bytes;
     const size_t size = (size_t)self->state_length * sizeof *state;
@@ -47,27 +47,23 @@ bool recovery_check_visit(void *context, const uint8_t *bytes, uint32_t number, 
     for (int i = self->links_offset; i < self->state_length && !self->check->uses_sets;
          i += self->link_capacity) {
         if (state[i] != 0)
-            return true;
+            return;
     }
 
     for (int node = 0; node < self->nodes; node++) {
         if (reported_state_is_leader(&self->cache.local[state[node]].reported))
-            return true;
+            return;
     }
 
     pthread_mutex_lock(&self->lock);
-    const bool reserved = buffer_reserve(&self->quiescent_states, quiescent_state_bytes(self));
-    if (reserved) {
-        struct quiescent_state *quiescent =
-            (struct quiescent_state *)(self->quiescent_states.data + self->quiescent_states.end);
-        *quiescent = (struct quiescent_state){ search_fingerprint(state, size), depth, number };
-        memset(quiescent->state, 0, size);
-        memcpy(quiescent->state, state, (size_t)self->links_offset * sizeof *state);
-        self->quiescent_states.end += quiescent_state_bytes(self);
-    }
-
+    buffer_reserve(&self->quiescent_states, quiescent_state_bytes(self));
+    struct quiescent_state *quiescent =
+        (struct quiescent_state *)(self->quiescent_states.data + self->quiescent_states.end);
+    *quiescent = (struct quiescent_state){ search_fingerprint(state, size), depth, number };
+    memset(quiescent->state, 0, size);
+    memcpy(quiescent->state, state, (size_t)self->links_offset * sizeof *state);
+    self->quiescent_states.end += quiescent_state_bytes(self);
     pthread_mutex_unlock(&self->lock);
-    return reserved;
 }
 
 /* Orders states by depth, then by fingerprint, so that the order is independent of thread
@@ -95,9 +91,8 @@ static bool walk_step(struct walk *self, uint8_t from, uint8_t node) {
         return false;
 
     self->has_seen_leader = self->at.action.violated_property == PROPERTY_RECOVERY;
-    struct transition *last = self->is_recording ? model_extend_path(self->explorer) : NULL;
-    if (last != NULL)
-        *last = self->at;
+    if (self->is_recording)
+        *model_extend_path(self->explorer) = self->at;
     return true;
 }
 
@@ -161,7 +156,7 @@ static bool prove_leader_unreachable(struct explorer *self, const uint16_t *stat
     if (limits.states_max > SUSPECT_STATES_MAX)
         limits.states_max = SUSPECT_STATES_MAX;
     const struct model model = model_for_search(&fault_free);
-    struct search_stats stats = { .limit_reached = LIMIT_MEMORY };
+    struct search_stats stats;
     search_close(search_run(&model, &limits, &stats));
     /* The model reports a leader as a recovery "violation"; see model_for_search(). */
     if (stats.violation_rank >> 8 == PROPERTY_RECOVERY + 1)
@@ -196,7 +191,7 @@ uint32_t recovery_check_find_stuck_state(struct explorer *self,
         if (index_find(&tried, key) != 0)
             continue;
 
-        (void)cache_index_add(cache, &tried, key, 1);
+        (void)cache_index_add(&tried, key, 1);
         if (search_is_interrupted(limits))
             *limit = LIMIT_INTERRUPT;
         if (*limit != LIMIT_INTERRUPT && recovery_check_elects_soon(self, state))

@@ -17,8 +17,8 @@
 
 /* Saves a state if it is quiescent: without a leader or messages.  With message sets, messages are
  * ignored, since they may all be lost.  This is the `visit` callback of a search, called from any
- * thread with the struct move_scope as `context`.  Returns false if out of memory. */
-bool recovery_check_visit(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth);
+ * thread with the struct move_scope as `context`. */
+void recovery_check_visit(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth);
 
 /* Returns true if a few wakes elect a leader from the quiescent `state`, or overflow a link.  The
  * number of wakes is not critical, because a state that fails is searched in full. */

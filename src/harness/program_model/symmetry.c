@@ -10,6 +10,7 @@
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/require.h"
+#include "runtime/threads/memory.h"
 
 enum { PERMUTATIONS_MAX = 120 }; /* the factorial of EXPLORE_NODES_MAX */
 
@@ -40,12 +41,11 @@ void symmetry_open(struct explorer *self) {
     }
 
     /* `image` needs as much space as `orbit` for each permutation. */
-    struct symmetry *symmetry = cache_check_allocation(
-        &self->cache, calloc(1, sizeof *symmetry + count * sizeof symmetry->orbit));
+    struct symmetry *symmetry = xcalloc(1, sizeof *symmetry + count * sizeof symmetry->orbit);
     self->symmetry = symmetry;
 
     /* Enumerate all tuples of nodes in lexicographic order, and keep the permutations. */
-    for (size_t tuple = 0; symmetry != NULL && tuple < tuples; tuple++) {
+    for (size_t tuple = 0; tuple < tuples; tuple++) {
         struct permutation p = { .to = {} };
         size_t digits = tuple;
 

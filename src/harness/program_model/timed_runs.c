@@ -23,6 +23,7 @@
 #include "core/base/rng.h"
 #include "core/trace/property.h"
 #include "runtime/program/reported_state.h"
+#include "runtime/threads/memory.h"
 
 enum {
     MOVES_MAX = 4096,        /* per run */
@@ -178,9 +179,7 @@ uint16_t timed_runs_derive_time_bound(struct explorer *self, const struct search
     /* Measure the first election in a fault-free run, then isolate the leader and measure the
      * failover.  The search continues after the first election for twice the longest of these
      * times, any timer and any lease. */
-    struct timed_run *timed_run = cache_check_allocation(&self->cache, malloc(sizeof *timed_run));
-    if (timed_run == NULL)
-        return EXPLORE_UNTIL_MAX_MS;
+    struct timed_run *timed_run = xmalloc(sizeof *timed_run);
 
     timed_run_begin(timed_run, self, NULL);
     timed_run->scope.allows_any_delay = true;
@@ -365,9 +364,7 @@ static void shrink(struct timed_run *self, struct timed_run *trial,
 
 static void save_as_path(const struct timed_run *self) {
     struct explorer *explorer = self->scope.explorer;
-    struct transition *path = realloc(explorer->path, (self->move_count + 1) * sizeof *path);
-    if (cache_check_allocation(&explorer->cache, path) == NULL)
-        return;
+    struct transition *path = xrealloc(explorer->path, (self->move_count + 1) * sizeof *path);
 
     explorer->path = path;
     for (uint32_t i = 0; i < self->move_count; i++) {
@@ -380,10 +377,7 @@ static void save_as_path(const struct timed_run *self) {
 }
 
 void timed_runs_search(struct explorer *self, const struct search_limits *limits) {
-    struct timed_run *timed_run =
-        cache_check_allocation(&self->cache, malloc(2 * sizeof *timed_run));
-    if (timed_run == NULL)
-        return;
+    struct timed_run *timed_run = xmalloc(2 * sizeof *timed_run);
 
     struct rng rng;
     uint32_t *runs = &self->check->random_run_count, length = 1;

@@ -12,6 +12,7 @@
 #include "core/trace/summary.h"
 #include "runtime/io/output.h"
 #include "runtime/session/diagnostics.h"
+#include "runtime/threads/memory.h"
 #include "systems/subject/trace/system_setup.h"
 
 #define NEW_FILE_COMMENT "# Accepted failures and limits of each row: ringleader help expected\n"
@@ -186,10 +187,7 @@ static void describe_undecided(const struct results *results, size_t repeats, st
 
 int expected_update_file(const struct expected_file *file, bool may_write,
                          const struct results *results, size_t repeats, struct text *out) {
-    struct update *self = calloc(1, sizeof *self);
-    if (self == NULL)
-        return diagnostics_report(ERR_NO_MEMORY, NULL);
-
+    struct update *self = xcalloc(1, sizeof *self);
     self->file = file;
     self->content = text_init_exact(self->content_bytes, sizeof self->content_bytes);
     self->changes = text_init(self->changes_bytes, sizeof self->changes_bytes);

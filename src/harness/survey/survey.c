@@ -27,6 +27,7 @@
 #include "report/phrases.h"
 #include "runtime/io/print.h"
 #include "runtime/session/diagnostics.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 #include "systems/subject/trace/system_setup.h"
 
@@ -81,8 +82,7 @@ static bool skip_row(struct survey *self, struct run_order order) {
         return false;
 
     struct entry *entry = survey_entry_add_skipped(results, name.data, self->expected.path);
-    if (entry != NULL)
-        entry->order = order;
+    entry->order = order;
     reporter_add(&self->reporter, entry, NULL);
     return true;
 }
@@ -153,8 +153,6 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     struct survey *self = campaign->context;
     const struct survey_row *row = run->private_data;
     struct entry *entry = survey_entry_add(&self->reporter.results, run);
-    if (entry == NULL)
-        return;
 
     const struct survey_request *request = self->request;
     if (request->expected_path != NULL) {
@@ -246,12 +244,8 @@ static int execute_all(struct survey *self) {
 }
 
 int survey_execute(const struct survey_request *request) {
-    struct survey *self = calloc(1, sizeof *self);
-    struct survey_shared *shared = self != NULL ? sys_shared_memory(sizeof *shared) : NULL;
-    if (shared == NULL) {
-        free(self);
-        return diagnostics_report(ERR_NO_MEMORY, NULL);
-    }
+    struct survey *self = xcalloc(1, sizeof *self);
+    struct survey_shared *shared = sys_shared_memory(sizeof *shared);
 
     self->request = request;
     self->shared = shared;

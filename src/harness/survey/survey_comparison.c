@@ -48,7 +48,6 @@ struct survey_comparison {
     struct buffer inputs; /* of struct input_change */
     struct buffer rows;   /* of struct row_change */
     size_t row_counts[TREND_COUNT];
-    bool is_out_of_memory;
 };
 
 /* ---- the rows ---- */
@@ -185,7 +184,7 @@ static void compare_row(struct survey_comparison *self, const struct entry_group
     enum trend highest = TREND_SAME;
     for (int i = 0; i <= SURVEY_CHECK_COUNT; i++) {
         if (changes[i].trend != TREND_SAME)
-            self->is_out_of_memory |= !buffer_add(&self->rows, &changes[i], sizeof changes[i]);
+            buffer_add(&self->rows, &changes[i], sizeof changes[i]);
         if (changes[i].trend > highest)
             highest = changes[i].trend;
     }
@@ -450,17 +449,13 @@ static void write_json(const struct survey_comparison *self, FILE *file) {
 
 static int print_all(const struct survey_comparison *self, const struct reporter_request *request) {
     struct document document = {};
-    if (request->format == RESULTS_TEXT)
+    if (request->format == RESULTS_TEXT) {
         describe(self, request->audience, &document);
-
-    const bool has_memory = !self->is_out_of_memory && !document.is_out_of_memory;
-    if (has_memory && request->format == RESULTS_TEXT)
         terminal_write(&document, request->out);
-    else if (has_memory)
+        document_free(&document);
+    } else {
         write_json(self, request->out);
-    document_free(&document);
-    if (!has_memory)
-        return diagnostics_report(ERR_NO_MEMORY, NULL);
+    }
 
     (void)fflush(request->out);
     output_record_error(request->out);
@@ -483,7 +478,6 @@ int survey_comparison_print(struct compared_survey surveys[SIDE_COUNT],
     results_conclude(after, 0);
     survey_inputs_compare(before, after, &self.inputs);
     compare_rows(&self);
-    self.is_out_of_memory |= before->is_out_of_memory || after->is_out_of_memory;
 
     code = print_all(&self, request);
     free(self.inputs.data);

@@ -11,6 +11,7 @@
 #include "runtime/session/session.h"
 #include "runtime/session/trace_file.h"
 #include "runtime/session/trace_source.h"
+#include "runtime/threads/memory.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/app_baseline.h"
 #include "systems/subject/trace/events.h"
@@ -132,9 +133,7 @@ void survey_control_execute(struct campaign_run *run) {
         run->result.cause == CAUSE_INTERRUPTED || !app_needs_control(app))
         return;
 
-    struct control *self = calloc(1, sizeof *self);
-    if (self == NULL)
-        return;
+    struct control *self = xcalloc(1, sizeof *self);
 
     /* If the control slows down for as long as the row did, one of its windows lies within that
      * time.  Shorter windows would only measure noise. */

@@ -516,9 +516,6 @@ static uint32_t find_failed_checks(const struct campaign_run *run) {
 
 struct entry *survey_entry_add(struct results *results, const struct campaign_run *run) {
     struct entry *entry = run_entry_add(results, run, run->spec.header.scenario);
-    if (entry == NULL)
-        return NULL;
-
     for (int i = 0; i < SURVEY_METRIC_COUNT; i++)
         entry->metrics[i] = SUMMARY_UNMEASURED;
     if (entry->is_measured) {
@@ -543,9 +540,6 @@ struct entry *survey_entry_add(struct results *results, const struct campaign_ru
 struct entry *survey_entry_add_skipped(struct results *results, const char *name,
                                        const char *path) {
     struct entry *entry = results_add(results, name, name);
-    if (entry == NULL)
-        return NULL;
-
     for (int i = 0; i < SURVEY_METRIC_COUNT; i++)
         entry->metrics[i] = SUMMARY_UNMEASURED;
     entry->is_skipped = true;

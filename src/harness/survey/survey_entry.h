@@ -7,7 +7,7 @@
 #include "core/trace/header.h"
 
 /* Adds the entry for `run`, whose private_data is a struct survey_row.  The entry is named after
- * run->spec.header.scenario.  Returns NULL if out of memory. */
+ * run->spec.header.scenario. */
 struct entry *survey_entry_add(struct results *results, const struct campaign_run *run);
 
 /* Adds the entry for a row that the file `path` of --expected skips.  Returns NULL if out of

@@ -171,7 +171,7 @@ static void add_if_different(const struct inputs_comparison *self, enum input_so
     const struct input_change change = { source, copy_escaped(self->after, name),
                                          copy_escaped(self->after, before),
                                          copy_escaped(self->after, after) };
-    self->after->is_out_of_memory |= !buffer_add(self->changes, &change, sizeof change);
+    buffer_add(self->changes, &change, sizeof change);
 }
 
 /* Returns true if a change of a server's setting has been added for this setting of a file, whose

@@ -30,7 +30,7 @@ enum err survey_inputs_record(struct results *results, const struct trace_header
                               struct err_info *info);
 
 /* Appends a struct input_change to *changes for each difference between two loaded surveys, in the
- * order of their sources.  `after` owns the strings, and records an allocation failure.
+ * order of their sources.  `after` owns the strings.
  *
  * A server's setting is compared only if both surveys report it, and if it is the same in all runs
  * of each; otherwise the system manages it.  A file's hash is compared only if both have the

@@ -19,6 +19,7 @@
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/session_wait.h"
 #include "runtime/session/subject_session.h"
+#include "runtime/threads/memory.h"
 #include "systems/subject/scenario/steady.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/app_jobs.h"
@@ -175,9 +176,7 @@ int survey_preview(const struct survey_selection *selection, const struct expect
     if (err != ERR_NONE)
         return diagnostics_report(err, &info);
 
-    struct preview *self = calloc(1, sizeof *self);
-    if (self == NULL)
-        return diagnostics_report(ERR_NO_MEMORY, NULL);
+    struct preview *self = xcalloc(1, sizeof *self);
 
     self->request = selection->request;
     self->header = header;
@@ -196,10 +195,8 @@ int survey_preview(const struct survey_selection *selection, const struct expect
     document_add(&self->document, BLOCK_PARAGRAPH, "Nothing was run, so %s are not checked.",
                  unchecked);
 
-    const bool is_complete = !self->document.is_out_of_memory;
-    if (is_complete)
-        terminal_write(&self->document, out);
+    terminal_write(&self->document, out);
     document_free(&self->document);
     free(self);
-    return is_complete ? EXIT_PASS : diagnostics_report(ERR_NO_MEMORY, NULL);
+    return EXIT_PASS;
 }

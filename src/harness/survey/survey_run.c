@@ -13,6 +13,7 @@
 #include "core/trace/command.h"
 #include "core/trace/state.h"
 #include "runtime/session/session.h"
+#include "runtime/threads/memory.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/writes.h"
@@ -160,12 +161,7 @@ static void on_event(void *context, struct run *run, const struct event *event) 
 }
 
 void survey_run_execute(struct campaign_run *run, struct survey_shared *shared) {
-    struct survey_observer *self = calloc(1, sizeof *self);
-    if (self == NULL) {
-        run_result_from_error(ERR_NO_MEMORY, NULL, &run->result);
-        return;
-    }
-
+    struct survey_observer *self = xcalloc(1, sizeof *self);
     self->campaign_run = run;
     self->row = run->private_data;
     self->shared = shared;

@@ -10,6 +10,7 @@
 #include "core/trace/cuts.h"
 #include "core/trace/kinds.h"
 #include "runtime/session/diagnostics.h"
+#include "runtime/threads/memory.h"
 #include "systems/network/external_client.h"
 #include "systems/subject/session/machine_probe.h"
 #include "systems/subject/trace/operator_action.h"
@@ -161,10 +162,7 @@ static enum err select_fault(struct survey_selection *self, struct cluster_model
 }
 
 int survey_select(struct survey_selection *self, const struct survey_request *request) {
-    struct cluster_model *model = calloc(1, sizeof *model);
-    if (model == NULL)
-        return diagnostics_report(ERR_NO_MEMORY, NULL);
-
+    struct cluster_model *model = xcalloc(1, sizeof *model);
     struct err_info info;
     enum err err = ERR_NONE;
     self->request = request;

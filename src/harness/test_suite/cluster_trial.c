@@ -20,6 +20,7 @@
 #include "core/trace/header.h"
 #include "core/trace/property.h"
 #include "runtime/session/session.h"
+#include "runtime/threads/memory.h"
 #include "systems/subject/checker/properties.h"
 #include "systems/subject/trace/operator_action.h"
 #include "systems/subject/trace/system_setup.h"
@@ -133,12 +134,7 @@ static bool may_need_operator(const struct schedule *schedule, const struct trac
 
 void cluster_trial_execute(struct cluster_trial *trial, const struct run_spec *spec,
                            struct run_result *out) {
-    struct trial_observer *self = calloc(1, sizeof *self);
-    if (self == NULL) {
-        run_result_from_error(ERR_NO_MEMORY, NULL, out);
-        return;
-    }
-
+    struct trial_observer *self = xcalloc(1, sizeof *self);
     self->trial = trial;
     self->end_us = TIME_NEVER;
     schedule_script_write(&trial->schedule, &spec->header, &self->script);

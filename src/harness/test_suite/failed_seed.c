@@ -22,6 +22,7 @@
 #include "runtime/io/version.h"
 #include "runtime/program/pool.h"
 #include "runtime/session/programs.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
 
@@ -32,7 +33,7 @@ enum { SHRINK_STARTS_MAX = 300, SHRINK_REUSED_STARTS_MAX = 2000 };
 /* The commands of a trial, executed as a scenario. */
 struct rerun {
     struct scenario *scenario; /* owned */
-    struct campaign_run *run;  /* holds a reference; NULL if out of memory */
+    struct campaign_run *run;  /* holds a reference; NULL if the commands are no valid scenario */
     int fault_count;
     const char *prefix;       /* the text before the fault count */
     unsigned waivable_faults; /* the waivable faults that remain after shrinking */
@@ -50,7 +51,7 @@ static struct trace_header rerun_header(const struct trial *trial) {
 }
 
 /* Programs get new processes, as they do in `run`. */
-static struct rerun rerun_execute(const struct failed_seed *self, const struct trial *trial) {
+static struct rerun rerun_execute(const struct trial *trial) {
     const struct fault_plan *recorded = &trial->recorded;
     struct rerun rerun = { trial_to_scenario(trial), .fault_count = plan_count_faults(recorded),
                            .prefix = "with" };
@@ -60,7 +61,6 @@ static struct rerun rerun_execute(const struct failed_seed *self, const struct t
     const struct run_spec spec = { rerun_header(trial), rerun.scenario, .observes_last_fault = true,
                                    .collects_details = true };
     rerun.run = campaign_execute_one(&(struct campaign){}, &spec);
-    self->reporter->results.is_out_of_memory |= rerun.run == NULL;
     return rerun;
 }
 
@@ -88,10 +88,7 @@ static struct rerun shrink(const struct failed_seed *self, struct process_pool *
     struct {
         struct fault_plan plan;
         struct trial trial;
-    } *scratch = malloc(sizeof *scratch);
-    self->reporter->results.is_out_of_memory |= scratch == NULL;
-    if (scratch == NULL)
-        return (struct rerun){ .run = NULL };
+    } *scratch = xmalloc(sizeof *scratch);
 
     const struct run_spec spec = {
         .deadline_us = time_plus(clock_now_us(), self->request->time_limit_us),
@@ -112,7 +109,7 @@ static struct rerun shrink(const struct failed_seed *self, struct process_pool *
     programs_launcher.pool = NULL;
 
     const bool is_cut_short = run_must_stop(&spec);
-    struct rerun shrunk = rerun_execute(self, &scratch->trial);
+    struct rerun shrunk = rerun_execute(&scratch->trial);
     shrunk.prefix = is_cut_short ? "partly shrunk to" : "shrunk to";
     for (int i = 0; i < shrunk.fault_count && self->plan->programs != NULL; i++)
         shrunk.waivable_faults |=
@@ -150,8 +147,6 @@ static struct entry *add_entry(const struct failed_seed *self, const struct camp
     results_add_lines(results, &notes, note);
 
     struct entry *entry = run_entry_add(results, run, RANDOM_GROUP);
-    if (entry == NULL)
-        return NULL;
 
     entry->name = results_copy_string(results, self->run->name);
     entry->order =
@@ -178,12 +173,10 @@ static void report_rerun(const struct failed_seed *self, const struct rerun *rer
     struct entry *entry = add_entry(self, rerun->run, note.data);
     struct text advice = text_local(RUN_LINE_BYTES);
     waiver_append_advice(rerun->waivable_faults, &advice);
-    if (entry != NULL)
-        results_add_lines(&self->reporter->results, &entry->advice, advice.data);
+    results_add_lines(&self->reporter->results, &entry->advice, advice.data);
 
     reporter_add(self->reporter, entry, rerun->run);
-    if (entry != NULL)
-        entry->scenario = NULL;
+    entry->scenario = NULL;
 }
 
 static void report_shrunk(const struct failed_seed *self, const struct rerun *original) {
@@ -202,7 +195,7 @@ static void report_shrunk(const struct failed_seed *self, const struct rerun *or
 static void report_unreproducible(const struct failed_seed *self, const struct rerun *rerun) {
     struct entry *entry = add_entry(
         self, self->run, "found by random faults; it could not be reproduced, so it is not saved");
-    if (entry == NULL || self->plan->programs == NULL || rerun->run == NULL ||
+    if (self->plan->programs == NULL || rerun->run == NULL ||
         rerun->run->result.cause != CAUSE_PASSED)
         return;
 
@@ -218,7 +211,7 @@ bool failed_seed_report(const struct failed_seed *self) {
     if (self->trial->violation.property != PROPERTY_NODE_PROTOCOL)
         programs_end_determinism_check(self->plan->seed);
 
-    struct rerun original = rerun_execute(self, self->trial);
+    struct rerun original = rerun_execute(self->trial);
     if (self->has_used_pool && !fails_at_same_time(self, &original)) {
         rerun_free(&original);
         return false;

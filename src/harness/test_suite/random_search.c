@@ -280,20 +280,16 @@ static void measure_profile(struct random_search *self, struct plan_options *opt
 
     struct campaign_run *run = campaign_execute_one(
         &(struct campaign){ .context = &options->profile, .execute = execute_profile }, &spec);
-    if (run == NULL) {
-        results->is_out_of_memory = true;
-        return;
-    }
 
     text_copy(run->name, sizeof run->name, "first run");
     const bool has_failed =
         run->result.property == PROPERTY_NODE_PROTOCOL && !test_run_was_interrupted(&run->result);
-    struct entry *entry = has_failed || run->result.cause == CAUSE_ERROR
-                              ? run_entry_add(results, run, RANDOM_GROUP)
-                              : NULL;
-    if (entry != NULL && has_failed) {
+    if (has_failed) {
+        struct entry *entry = run_entry_add(results, run, RANDOM_GROUP);
         test_set_repeat_command(results, entry, SEARCH_RANDOM, self->request->seeds.first, NULL);
         reporter_add(self->reporter, entry, run);
+    } else if (run->result.cause == CAUSE_ERROR) {
+        (void)run_entry_add(results, run, RANDOM_GROUP);
     }
 
     campaign_run_release(run);
@@ -384,8 +380,7 @@ void random_search_begin(struct random_search *self) {
         note_coverage_gaps(request, &options, &self->reporter->results);
         self->is_memory_missing = !options.profile.has_memory;
         self->pool = pool_open();
-        self->reuses_processes = self->pool != NULL;
-        self->reporter->results.is_out_of_memory |= self->pool == NULL;
+        self->reuses_processes = true;
     }
 
     prepare_totals(self, &options);

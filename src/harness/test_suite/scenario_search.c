@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 
+#include "core/base/require.h"
 #include "harness/test_suite/test_search.h"
 #include "campaign/campaign.h"
 #include "campaign/reporter.h"
@@ -112,10 +113,7 @@ static enum campaign_next next_run(struct campaign *campaign, struct campaign_ru
     struct diagnostics diagnostics;
     free(self->scenario);
     self->scenario = setup_load_builtin(name, &diagnostics);
-    if (self->scenario == NULL) {
-        results->is_out_of_memory = true;
-        return NEXT_NONE;
-    }
+    ENSURE(self->scenario != NULL);
 
     text_copy(run->name, sizeof run->name, name);
     run->spec = (struct run_spec){ self->request->spec.header, self->scenario, .source_name = name,
@@ -139,9 +137,6 @@ static void execute_run(const struct campaign *campaign, struct campaign_run *ru
 static void add_skipped_entry(struct results *results, const struct campaign_run *run,
                               const char *reason) {
     struct entry *entry = results_add(results, run->name, SCENARIOS_GROUP);
-    if (entry == NULL)
-        return;
-
     entry->order = run->order;
     entry->is_skipped = true;
     entry->reason = reason;
@@ -161,8 +156,6 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     }
 
     struct entry *entry = run_entry_add(results, run, SCENARIOS_GROUP);
-    if (entry == NULL)
-        return;
 
     const bool has_failed = entry->exit_code == EXIT_VIOLATED;
     if (has_failed)

@@ -24,6 +24,7 @@
 #include "core/trace/header.h"
 #include "core/trace/property.h"
 #include "core/trace/summary.h"
+#include "runtime/threads/memory.h"
 #include "systems/subject/session/machine_probe.h"
 #include "systems/subject/report/app_report.h"
 #include "systems/subject/trace/job_describe.h"
@@ -213,8 +214,6 @@ static void describe_finding(const struct cluster_search *self, struct text *out
 static void report_failure(struct cluster_search *self) {
     struct results *results = &self->reporter->results;
     struct entry *entry = run_entry_add(results, self->best_failure, RANDOM_GROUP);
-    if (entry == NULL)
-        return;
 
     struct text notes = text_local(NOTES_BYTES);
     describe_finding(self, &notes);
@@ -238,8 +237,6 @@ static void report_other(struct cluster_search *self, struct campaign_run *run) 
         return;
 
     struct entry *entry = run_entry_add(results, run, RANDOM_GROUP);
-    if (entry == NULL)
-        return;
 
     entry->is_skipped = !is_error && entry->exit_code != EXIT_PASS;
     submit_entry(self, entry, run);
@@ -434,11 +431,7 @@ static void run_campaign(struct cluster_search *self) {
 
 void search_clusters_run(const struct test_request *request, struct reporter *reporter) {
     reporter->results.totals[TOTAL_CLUSTERS_NEEDED] = request->has_seeds ? 1 : PASSES_MIN;
-    struct cluster_search *self = calloc(1, sizeof *self);
-    if (self == NULL) {
-        reporter->results.is_out_of_memory = true;
-        return;
-    }
+    struct cluster_search *self = xcalloc(1, sizeof *self);
 
     self->request = request;
     self->reporter = reporter;

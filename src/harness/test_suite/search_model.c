@@ -218,8 +218,6 @@ static void update_entry(const struct model_search *self, struct campaign_run *r
         progress->entry = results_add(results, run->name, MODEL_GROUP);
 
     struct entry *entry = progress->entry;
-    if (entry == NULL)
-        return;
 
     entry->order.position = TEST_SCENARIO_COUNT + SEARCH_MODEL + run->order.position;
     entry->exit_code = run->result.verdict.exit;

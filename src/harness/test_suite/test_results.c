@@ -113,8 +113,6 @@ void test_results_add_random(struct results *results) {
         return;
 
     struct entry *entry = results_add(results, RANDOM_GROUP, RANDOM_GROUP);
-    if (entry == NULL)
-        return;
 
     text_append_char(&details, '\n');
     describe_details(results, &details);

@@ -21,8 +21,7 @@ int64_t test_recover_us(const struct test_request *request) {
 
 bool test_is_over(const struct results *results) {
     const int exit = results_worst_exit(results);
-    return (exit != EXIT_PASS && exit != EXIT_INCONCLUSIVE) || results->is_out_of_memory ||
-           results->ending > ENDING_TIME_LIMIT;
+    return (exit != EXIT_PASS && exit != EXIT_INCONCLUSIVE) || results->ending > ENDING_TIME_LIMIT;
 }
 
 bool test_run_was_interrupted(const struct run_result *result) {

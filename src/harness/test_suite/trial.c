@@ -24,6 +24,7 @@
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/session.h"
 #include "runtime/session/setup.h"
+#include "runtime/threads/memory.h"
 
 enum { STATEMENT_BYTES = 600 };
 
@@ -219,11 +220,7 @@ void trial_execute(struct trial *self, const struct fault_plan *plan, const stru
     self->recorded.command_count = 0;
     self->recorded.is_recorded = true;
 
-    struct injector *injector = calloc(1, sizeof *injector);
-    if (injector == NULL) {
-        run_result_from_error(ERR_NO_MEMORY, NULL, result);
-        return;
-    }
+    struct injector *injector = xcalloc(1, sizeof *injector);
 
     injector->trial = self;
     injector->sink = sink;
@@ -250,11 +247,7 @@ void trial_execute(struct trial *self, const struct fault_plan *plan, const stru
 
 struct scenario *trial_to_scenario(const struct trial *self) {
     const size_t bytes = (self->recorded.command_count + (size_t)1) * STATEMENT_BYTES;
-    char *memory = malloc(bytes);
-    if (memory == NULL) {
-        (void)diagnostics_report(ERR_NO_MEMORY, NULL);
-        return NULL;
-    }
+    char *memory = xmalloc(bytes);
 
     struct text lines = text_init(memory, bytes);
     for (int i = 0; i < self->recorded.command_count; i++) {

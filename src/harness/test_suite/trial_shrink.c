@@ -10,6 +10,7 @@
 #include "core/base/require.h"
 #include "core/trace/event.h"
 #include "runtime/session/diagnostics.h"
+#include "runtime/threads/memory.h"
 
 /* Attempts per subset of scheduled faults, since removing faults changes the timing of races. */
 enum { VARIATIONS = 3 };
@@ -124,11 +125,7 @@ static void shrink(struct shrink_state *self, keep_items *keep, int count) {
 int trial_shrink(struct trial *trial, struct fault_plan *plan, const struct run_spec *spec,
                  int max_node_starts) {
     REQUIRE(trial->has_failed);
-    struct shrink_state *self = calloc(1, sizeof *self);
-    if (self == NULL) {
-        (void)diagnostics_report(ERR_NO_MEMORY, NULL);
-        return 0;
-    }
+    struct shrink_state *self = xcalloc(1, sizeof *self);
 
     self->spec = spec;
     self->starts_left = max_node_starts;

@@ -12,6 +12,7 @@
 #include "campaign/run.h"
 #include "core/base/error.h"
 #include "core/base/require.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 
 /* Results are consumed in order, so queue enough runs that one long run does not idle the other
@@ -72,13 +73,10 @@ static void *thread_main(void *pool) {
     return NULL;
 }
 
-static enum err open_threads(const struct campaign_limits *limits, void **out,
-                             struct err_info *info) {
+static enum err open_threads(const struct campaign_limits *limits, void **out, struct err_info *) {
     const int count =
         limits->max_parallel_runs > 0 ? limits->max_parallel_runs : (int)machine_read(".").cores;
-    struct thread_pool *self = calloc(1, sizeof *self + (size_t)count * sizeof(pthread_t));
-    if (self == NULL)
-        return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+    struct thread_pool *self = xcalloc(1, sizeof *self + (size_t)count * sizeof(pthread_t));
 
     ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
     ENSURE(pthread_cond_init(&self->has_waiting, NULL) == 0);

@@ -28,6 +28,7 @@
 #include "runtime/program/process.h"
 #include "runtime/session/programs.h"
 #include "runtime/threads/cpu_meter.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
 
@@ -120,8 +121,6 @@ static FILE *open_memory_file(void) {
 enum err worker_start(struct worker *self, struct pending_run *pending, struct err_info *info) {
     self->page_bytes = sizeof *self->page + pending->campaign->private_data_bytes;
     self->page = sys_shared_memory(self->page_bytes);
-    if (self->page == NULL)
-        return err_describe(info, ERR_NO_MEMORY, "out of memory for another run");
 
     for (int i = 0; i < WORKER_FILE_COUNT; i++) {
         self->file[i] = open_memory_file();
@@ -157,11 +156,8 @@ static char *read_text(FILE *file) {
     if (fstat(fileno(file), &status) != 0 || status.st_size == 0)
         return NULL;
 
-    char *text = calloc((size_t)status.st_size + 1, 1);
-    if (text != NULL)
-        (void)!pread(fileno(file), text, (size_t)status.st_size, 0);
-    else
-        output_record_out_of_memory();
+    char *text = xcalloc((size_t)status.st_size + 1, 1);
+    (void)!pread(fileno(file), text, (size_t)status.st_size, 0);
     return text;
 }
 

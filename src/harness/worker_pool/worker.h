@@ -24,8 +24,7 @@ struct worker {
     char *text[WORKER_FILE_COUNT]; /* owned, or NULL: the files' contents at exit */
 };
 
-/* Forks the worker.  Call worker_free() even after an error.  Errors: ERR_NO_MEMORY, ERR_NO_FD,
- * ERR_NO_THREAD. */
+/* Forks the worker.  Call worker_free() even after an error.  Errors: ERR_NO_FD, ERR_NO_THREAD. */
 enum err worker_start(struct worker *self, struct pending_run *pending, struct err_info *info);
 /* Asks the worker to tear down its cluster and exit. */
 void worker_stop(struct worker *self);

@@ -18,6 +18,7 @@
 #include "core/base/time.h"
 #include "runtime/io/interrupt.h"
 #include "runtime/session/programs.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
 #include "systems/subject/trace/system_setup.h"
@@ -275,9 +276,7 @@ static enum err open_pool(const struct campaign_limits *limits, void **out, stru
     if (err != ERR_NONE)
         return err;
 
-    struct cluster_pool *self = calloc(1, sizeof *self);
-    if (self == NULL)
-        return err_describe(info, ERR_NO_MEMORY, "out of memory");
+    struct cluster_pool *self = xcalloc(1, sizeof *self);
 
     self->max_parallel_runs = limits->max_parallel_runs;
     self->machine = machine_read(programs_launcher.dir);
@@ -301,11 +300,9 @@ static void close_pool(void *pool) {
     free(self);
 }
 
-static enum err add_run(void *pool, struct pending_run *pending, struct err_info *info) {
+static enum err add_run(void *pool, struct pending_run *pending, struct err_info *) {
     struct cluster_pool *self = pool;
-    struct pool_entry *entry = malloc(sizeof *entry);
-    if (entry == NULL)
-        return err_describe(info, ERR_NO_MEMORY, "out of memory");
+    struct pool_entry *entry = xmalloc(sizeof *entry);
 
     struct pool_entry **link = &self->entries;
     while (*link != NULL && (*link)->priority >= pending->run.priority)

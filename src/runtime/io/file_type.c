@@ -113,14 +113,14 @@ enum err file_type_peek(struct lines *file, const char *path, enum file_type *ou
     return ERR_NONE;
 }
 
-bool file_type_detect(const char *path, enum file_type *out) {
+enum file_type file_type_detect(const char *path) {
     struct stat status;
     struct lines file;
-    *out = FILE_TYPE_OTHER;
+    enum file_type type = FILE_TYPE_OTHER;
     if (text_equal(path, "-") || (stat(path, &status) == 0 && !S_ISREG(status.st_mode)))
-        return true;
+        return type;
 
-    const enum err err = file_type_peek(&file, path, out, &(struct err_info){});
+    (void)file_type_peek(&file, path, &type, &(struct err_info){});
     lines_close(&file);
-    return err != ERR_NO_MEMORY;
+    return type;
 }

@@ -78,7 +78,8 @@ enum err lines_open(struct lines *self, const char *path, size_t bytes_max, stru
     if (fstat(self->fd, &status) == 0 && S_ISREG(status.st_mode))
         self->file_bytes = status.st_size;
 
-    return buffer_reserve(&self->unread, READ_BYTES) ? ERR_NONE : ERR_NO_MEMORY;
+    buffer_reserve(&self->unread, READ_BYTES);
+    return ERR_NONE;
 }
 
 void lines_close(struct lines *self) {
@@ -92,8 +93,7 @@ void lines_close(struct lines *self) {
 
 enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info) {
     ssize_t count;
-    if (!buffer_reserve(&self->unread, READ_BYTES))
-        return ERR_NO_MEMORY;
+    buffer_reserve(&self->unread, READ_BYTES);
 
     struct wait_handle waiting = {};
     if (self->file_bytes == 0)

@@ -240,11 +240,6 @@ FILE *output_create(const char *path, bool is_confined, struct err_info *info) {
 }
 
 static int output_errno;
-static bool is_stdout_incomplete;
-
-void output_record_out_of_memory(void) {
-    is_stdout_incomplete = true;
-}
 
 void output_record_error(FILE *out) {
     if (ferror(out) && output_errno == 0)
@@ -271,11 +266,6 @@ bool output_close_created(FILE *file, const char *path, struct err_info *info) {
 }
 
 int output_end(int exit_code) {
-    if (is_stdout_incomplete) {
-        print(stderr, "ringleader: the output is incomplete: %s\n", err_text(ERR_NO_MEMORY));
-        is_stdout_incomplete = false;
-        exit_code = exit_code_most_severe(exit_code, EXIT_ENVIRONMENT);
-    }
 
     if (fflush(stdout) == 0 && !ferror(stdout))
         return exit_code;

@@ -12,6 +12,7 @@
 #include "core/base/text.h"
 #include "core/trace/summary.h"
 #include "runtime/io/output.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/waiting.h"
 
 static void put(FILE *out, const char *string) {
@@ -38,13 +39,7 @@ void print_va_list(FILE *out, const char *format, va_list arguments) {
         if (!text.truncated)
             break;
 
-        char *grown = realloc(larger, 4 * text.capacity);
-        if (grown == NULL) {
-            output_record_out_of_memory();
-            break;
-        }
-
-        larger = grown;
+        larger = xrealloc(larger, 4 * text.capacity);
         text = text_init(larger, 4 * text.capacity);
     }
 

@@ -38,6 +38,7 @@
 #include "runtime/program/process.h"
 #include "runtime/program/reported_state.h"
 #include "runtime/threads/buffer.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 
 #define SEED_BOUND 0x80000000u
@@ -107,9 +108,7 @@ void host_report_response_error(struct host *self, uint8_t node, enum response_s
                                 int64_t timeout_ns) {
     const struct host_node *program = &self->node[node];
     const int seconds = (int)(timeout_ns / NS_PER_S);
-    if (status == RESPONSE_NO_MEMORY) {
-        self->is_out_of_memory = true;
-    } else if (status == RESPONSE_EXTRA_OUTPUT) {
+    if (status == RESPONSE_EXTRA_OUTPUT) {
         host_report_protocol_error(
             self, node, PROTOCOL_ERROR_EXTRA_OUTPUT,
             " wrote more output after its \"state\": each response must end with exactly one");
@@ -208,10 +207,7 @@ static bool transmit(struct network *network, const struct frame *frame) {
     if (*queued_bytes >= HOST_LINK_BYTES)
         return false;
 
-    struct host_flight *copy = malloc(sizeof *copy + body->length);
-    self->is_out_of_memory |= copy == NULL;
-    if (copy == NULL)
-        return false;
+    struct host_flight *copy = xmalloc(sizeof *copy + body->length);
 
     *queued_bytes += HOST_ENVELOPE_BYTES + body->length;
     copy->body = *body;
@@ -462,13 +458,9 @@ static void send_message(struct host *self, uint8_t node, const struct parsed_li
     (void)network_send(&self->sim.network, parsed->to, &message, &body);
 }
 
-static void store_json_copy(struct host *self, char **target, const char *value) {
-    char *copy = strndup(value, json_length(value));
-    self->is_out_of_memory |= copy == NULL;
-    if (copy == NULL)
-        return;
+static void store_json_copy(char **target, const char *value) {
     free(*target);
-    *target = copy;
+    *target = xstrndup(value, json_length(value));
 }
 
 /* Returns the local time from which the durations in a node's line count.  In real time that is
@@ -484,9 +476,6 @@ static void finish_store(struct host *self, uint8_t node) {
     struct host_node *program = &self->node[node];
     struct event event;
     self->sim.network.node[node].is_waiting_for_disk = false;
-    /* store_json_copy() may have failed, and then `pending_value` is not the new value. */
-    if (self->is_out_of_memory)
-        return;
 
     free(program->stored_value);
     program->stored_value = program->pending_value;
@@ -531,7 +520,7 @@ enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *l
                                               : "disk error: the value was not stored");
             break;
         }
-        store_json_copy(self, &program->pending_value, parsed.stored_value);
+        store_json_copy(&program->pending_value, parsed.stored_value);
         if (program->store_latency_us == 0 && !program->disk_hangs)
             finish_store(self, node);
         else
@@ -543,7 +532,7 @@ enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *l
         program->is_response_due = false;
         if ((parsed.fields & STATE_HAS_MEMORY) != 0) {
             program->has_memory = true;
-            store_json_copy(self, &program->memory, parsed.memory);
+            store_json_copy(&program->memory, parsed.memory);
         }
         if ((parsed.fields & STATE_HAS_WAKE) != 0) {
             /* wake_us is TIME_NEVER for null, which cancels the wake; time_plus() saturates. */
@@ -621,13 +610,10 @@ static void write_line(struct host *self, uint8_t node, uint8_t from, const char
     REQUIRE(!line.truncated);
     self->line_bytes = line.length;
 
-    if (!process_write_line(&program->process, line.data, line.length)) {
-        self->is_out_of_memory |= program->process.is_out_of_memory;
-        if (!self->is_out_of_memory)
-            host_report_protocol_error(self, node, PROTOCOL_ERROR_BACKLOG,
-                                       " is not reading its stdin: %d MB are queued",
-                                       PROCESS_BACKLOG_BYTES >> 20);
-    }
+    if (!process_write_line(&program->process, line.data, line.length))
+        host_report_protocol_error(self, node, PROTOCOL_ERROR_BACKLOG,
+                                   " is not reading its stdin: %d MB are queued",
+                                   PROCESS_BACKLOG_BYTES >> 20);
 
     if (self->on_lockstep_line != NULL)
         self->on_lockstep_line(self, node);

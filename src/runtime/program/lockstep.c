@@ -29,6 +29,7 @@
 #include "runtime/program/pool.h"
 #include "runtime/program/process.h"
 #include "runtime/threads/buffer.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 
 #define EXIT_TIMEOUT_NS NS_PER_S        /* after stdin is closed */
@@ -169,9 +170,7 @@ static void check_shadow(struct lockstep *self, uint8_t node,
         return;
 
     const enum response_status status = response_read(&response, shadow, pending->timeout_ns);
-    if (status == RESPONSE_NO_MEMORY || shadow->is_out_of_memory)
-        self->host.is_out_of_memory = true;
-    else if (!check_starved(&self->host, node, status))
+    if (!check_starved(&self->host, node, status))
         compare_responses(self, node, &pending->response, &response);
 
     response_free(&response);
@@ -307,18 +306,11 @@ static void queue_response(struct lockstep *self, uint8_t node) {
         queued.lines_left = 0; /* thousands of messages would only be noise */
     queued.crashes = queued.lines_left > 0;
 
-    host->is_out_of_memory |= status == RESPONSE_NO_MEMORY || program->process.is_out_of_memory;
     struct lockstep_pending **last = &self->pending[node];
     while (*last != NULL)
         last = &(*last)->next;
-    if (!host->is_out_of_memory)
-        *last = malloc(sizeof queued);
-    if (*last != NULL) {
-        **last = queued;
-    } else {
-        host->is_out_of_memory = true;
-        response_free(&queued.response);
-    }
+    *last = xmalloc(sizeof queued);
+    **last = queued;
 }
 
 /* Reads a node's response if one is due, and executes the pending ones.  Called after a line is
@@ -329,9 +321,6 @@ static void on_response(struct network *network, uint8_t node) {
         queue_response(self, node);
     self->is_response_due[node] = false;
     execute_pending(self, node);
-    if (self->host.is_out_of_memory && network->err == ERR_NONE)
-        network->err =
-            err_describe(&network->info, ERR_NO_MEMORY, "out of memory for the nodes' output");
 }
 
 /* Forwards a user command to a node.  If that sends the program a message, waits for the response,
@@ -406,10 +395,8 @@ static void close_all(struct network *network) {
 enum err lockstep_open(const struct trace_header *header, const char *command,
                        struct launcher *launcher, enum lockstep_kind kind, struct event_sink *sink,
                        struct sim **out, struct err_info *info) {
-    struct lockstep *self = calloc(1, sizeof *self);
+    struct lockstep *self = xcalloc(1, sizeof *self);
     *out = NULL;
-    if (self == NULL)
-        return err_describe(info, ERR_NO_MEMORY, "out of memory for the simulator");
 
     struct network *network = &self->host.sim.network;
     host_init(&self->host, header, command, launcher);

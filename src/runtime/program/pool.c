@@ -30,6 +30,7 @@
 #include "runtime/program/process.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/cpu_meter.h"
+#include "runtime/threads/memory.h"
 
 #define IDLE_BYTES_MAX (INT64_C(2) << 30) /* resident memory, much of which is shared */
 
@@ -274,10 +275,7 @@ static void audit(const struct pool_run *run, struct transcript *transcript) {
 /* ---- for the owner ---- */
 
 struct process_pool *pool_open(void) {
-    struct process_pool *self = calloc(1, sizeof *self);
-    if (self == NULL)
-        return NULL;
-
+    struct process_pool *self = xcalloc(1, sizeof *self);
     ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
     rng_init(&self->rng, 1);
     return self;
@@ -330,9 +328,7 @@ struct pool_run *pool_join(struct process_pool *pool, struct host *host) {
         return NULL;
 
     struct pool_run *self =
-        calloc(1, sizeof *self + host->header.cluster.node_count * sizeof *self->node);
-    if (self == NULL)
-        return NULL;
+        xcalloc(1, sizeof *self + host->header.cluster.node_count * sizeof *self->node);
 
     self->pool = pool;
     self->host = host;

@@ -27,6 +27,7 @@
 #include "runtime/program/procfs.h"
 #include "runtime/program/redact.h"
 #include "runtime/threads/buffer.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 
 #ifndef __linux__
@@ -224,9 +225,7 @@ static int spawn_program(struct process *self, const char *command, char *extra_
         extra++;
 
     /* Two extra slots, for NODE_DIR and the final NULL. */
-    char **environment = calloc(count + extra + 2, sizeof *environment);
-    if (environment == NULL)
-        return ENOMEM;
+    char **environment = xcalloc(count + extra + 2, sizeof *environment);
 
     memcpy(environment, environ, count * sizeof *environment);
     for (char *at = extra_env; extra > 0; extra--, at += strlen(at) + 1)
@@ -365,10 +364,7 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
     if (buffer_bytes(input) > PROCESS_BACKLOG_BYTES)
         return false;
 
-    if (!buffer_add_line(input, line, length)) {
-        self->is_out_of_memory = true;
-        return false;
-    }
+    buffer_add_line(input, line, length);
 
     (void)process_flush(self);
     return true;
@@ -444,11 +440,8 @@ enum process_read_result process_read_line(struct process *self, const char **li
 
         if (self->stdout_fd < 0)
             break;
-        if (!buffer_reserve(output, READ_BYTES)) {
-            self->is_out_of_memory = true;
-            break;
-        }
 
+        buffer_reserve(output, READ_BYTES);
         const ssize_t count = read(self->stdout_fd, output->data + output->end, READ_BYTES);
         if (count > 0)
             output->end += (size_t)count;

@@ -32,6 +32,7 @@
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/cluster.h"
 #include "runtime/threads/cluster_clock.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 
 #define STDIN_TIMEOUT_NS (5 * NS_PER_S) /* same as the timeout of Maelstrom's clients */
@@ -192,7 +193,6 @@ static bool check_failed_start(struct realtime *self, uint8_t id) {
         base->failure = startup_check_response(&self->host.header, &program->process,
                                                &node->early_lines, end, &base->failure_info);
 
-    base->has_failed |= base->failure != ERR_NONE;
     return base->failure != ERR_NONE;
 }
 
@@ -210,8 +210,7 @@ static void end_incarnation(struct realtime *self, uint8_t id) {
     if (end == RESPONSE_NO_INIT_OK || end == RESPONSE_TIMED_OUT || end == RESPONSE_STDIN_UNREAD)
         host_set_missed_timeout(host, timeout_ns * self->base.clock.speed_permille / NS_PER_MS);
 
-    /* After an allocation failure, the response may have been lost by the host. */
-    if (end != RESPONSE_COMPLETE && !host->is_out_of_memory)
+    if (end != RESPONSE_COMPLETE)
         host_report_response_error(host, id, end, timeout_ns);
     host_set_missed_timeout(host, 0);
     host_kill(host, id);
@@ -243,10 +242,8 @@ static void read_early(struct realtime *self, uint8_t id) {
             /* Errors are reported when read_next_line() handles the line. */
             (void)program_parse_line(&self->host.header, line, length, &parsed, NULL);
             node->ready = parsed.kind == PARSED_INIT_OK;
-            const enum response_status end = response_add_line(&node->early_lines, line, length);
-            if (end == RESPONSE_TOO_LONG)
-                node->status = end;
-            self->host.is_out_of_memory |= end == RESPONSE_NO_MEMORY;
+            if (response_add_line(&node->early_lines, line, length) == RESPONSE_TOO_LONG)
+                node->status = RESPONSE_TOO_LONG;
             break;
         }
     }
@@ -362,8 +359,6 @@ static int64_t plan_wait(struct realtime *self, struct task *task) {
         /* A pipe without credit is not polled, so wake up for the refill. */
         if (self->node[id].credit == 0 && !clock->paused)
             wait_ns = time_min(wait_ns, REFILL_NS);
-
-        self->base.has_failed |= process->is_out_of_memory || self->host.is_out_of_memory;
     }
 
     return wait_ns;
@@ -531,10 +526,8 @@ static void close_programs(struct network *network) {
 
 enum err realtime_open(const struct trace_header *header, const char *command,
                        struct launcher *launcher, struct cluster **out, struct err_info *info) {
-    struct realtime *self = calloc(1, sizeof *self);
+    struct realtime *self = xcalloc(1, sizeof *self);
     *out = NULL;
-    if (self == NULL)
-        return cluster_out_of_memory_error(info);
 
     host_init(&self->host, header, command, launcher);
     self->kind = program_nodes;

@@ -10,6 +10,7 @@
 
 #include "core/base/macros.h"
 #include "core/base/text.h"
+#include "runtime/threads/memory.h"
 
 enum {
     TINY_BYTES = 3,   /* secrets up to this length often occur by chance */
@@ -152,9 +153,7 @@ ssize_t redact_pread(int fd, char *out, size_t bytes, int64_t offset) {
 
     const size_t margin = list_length + LABEL_BYTES;
     const size_t before = offset < (int64_t)margin ? (size_t)offset : margin;
-    char *wider = malloc(before + bytes + margin);
-    if (wider == NULL)
-        return -1;
+    char *wider = xmalloc(before + bytes + margin);
 
     const ssize_t got = pread(fd, wider, before + bytes + margin, offset - (int64_t)before);
     size_t count = got > (ssize_t)before ? (size_t)got - before : 0;

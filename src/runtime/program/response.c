@@ -26,8 +26,7 @@ enum { BUSY_FACTOR = 6 };
 enum response_status response_add_line(struct response *self, const char *line, size_t length) {
     if (self->line_count == PROGRAM_LINES_MAX || self->lines.end + length > RESPONSE_BYTES_MAX)
         return RESPONSE_TOO_LONG;
-    if (!buffer_add_line(&self->lines, line, length))
-        return RESPONSE_NO_MEMORY;
+    buffer_add_line(&self->lines, line, length);
     self->line_count++;
     return RESPONSE_COMPLETE;
 }
@@ -118,8 +117,6 @@ static enum response_status read_lines(struct response *self, struct process *pr
                                  { .fd = process->stdin_fd, .events = POLLOUT } };
         const unsigned count = process_flush(process) ? 1 : 2;
         const int64_t left_ns = until_ns - sys_real_ns();
-        if (process->is_out_of_memory)
-            return RESPONSE_NO_MEMORY;
         if (left_ns <= 0 || response_is_cancelled(process))
             return RESPONSE_TIMED_OUT;
 

@@ -24,20 +24,20 @@ static size_t count_steps(const struct transcript *self) {
 
 void transcript_add_line(struct transcript *self, const char *line, size_t length) {
     const struct transcript_step step = { .line_bytes = length };
-    self->is_full = self->is_full || self->text.end > TRANSCRIPT_BYTES_MAX ||
-                    !buffer_add(&self->text, line, length) ||
-                    !buffer_add(&self->steps, &step, sizeof step);
+    self->is_full |= self->text.end > TRANSCRIPT_BYTES_MAX;
+    if (self->is_full)
+        return;
+
+    buffer_add(&self->text, line, length);
+    buffer_add(&self->steps, &step, sizeof step);
 }
 
 void transcript_add_response(struct transcript *self, const struct response *response) {
     if (self->is_full)
         return;
 
-    self->is_full = !buffer_add(&self->text, response->lines.data, response->lines.end);
-    if (self->is_full)
-        self->steps.end -= sizeof(struct transcript_step);
-    else
-        step_at(self, count_steps(self) - 1)->response_bytes = response->lines.end;
+    buffer_add(&self->text, response->lines.data, response->lines.end);
+    step_at(self, count_steps(self) - 1)->response_bytes = response->lines.end;
 }
 
 static enum replay_result expect_response(struct process *process, const char *expected,
@@ -50,8 +50,7 @@ static enum replay_result expect_response(struct process *process, const char *e
 
     if (is_same)
         return REPLAY_SAME;
-    if (status == RESPONSE_CPU_STARVED || status == RESPONSE_NO_MEMORY ||
-        response_is_cancelled(process))
+    if (status == RESPONSE_CPU_STARVED || response_is_cancelled(process))
         return REPLAY_UNKNOWN;
     return REPLAY_DIFFERS;
 }

@@ -8,7 +8,7 @@
 #include "runtime/program/process.h"
 #include "runtime/threads/buffer.h"
 
-/* Zero-initialize.  Recording stops at a size limit, or when out of memory. */
+/* Zero-initialize.  Recording stops at a size limit. */
 struct transcript {
     struct buffer text;  /* lines and responses, alternating */
     struct buffer steps; /* their lengths */
@@ -22,7 +22,7 @@ void transcript_add_response(struct transcript *self, const struct response *res
 enum replay_result {
     REPLAY_SAME,
     REPLAY_DIFFERS, /* also if the process exits or hangs */
-    REPLAY_UNKNOWN, /* after a signal, out of memory, or on a busy machine */
+    REPLAY_UNKNOWN, /* after a signal, or on a busy machine */
 };
 
 /* Sends the recorded lines to `process` and compares its responses byte for byte.  timeout_ns

@@ -29,6 +29,7 @@
 #include "runtime/session/session.h"
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/cluster.h"
+#include "runtime/threads/memory.h"
 
 /* About 25 ms of work, so that catching up does not delay key handling.  Programs are much
  * slower. */
@@ -199,8 +200,7 @@ static bool start(struct comparison *self, struct err_info *info) {
     self->mapped_us = TIME_DISTANT_PAST;
     for (uint8_t i = 0; i < NODES_MAX; i++)
         self->node_map.counterpart[i] = i;
-    if (!history_open(&self->history, &self->header))
-        return err_describe(info, false, "out of memory");
+    history_open(&self->history, &self->header);
 
     /* It is interactive so that it does not end by itself. */
     const struct session_options options = { .header = &self->header, .interactive = true };
@@ -214,11 +214,7 @@ static bool start(struct comparison *self, struct err_info *info) {
 
 struct comparison *comparison_open(const struct trace_header *first,
                                    const struct settings *overrides, struct err_info *info) {
-    struct comparison *self = calloc(1, sizeof *self);
-    err_info_set(info, "out of memory");
-    if (self == NULL)
-        return NULL;
-
+    struct comparison *self = xcalloc(1, sizeof *self);
     self->first_header = *first;
     self->overrides = *overrides;
     if (!comparison_make_header(first, &self->overrides, &self->header, info) ||

@@ -22,6 +22,7 @@
 #include "runtime/session/control_socket.h"
 #include "runtime/session/setup.h"
 #include "runtime/threads/buffer.h"
+#include "runtime/threads/memory.h"
 
 enum { CALLERS_MAX = 128 };
 #define REQUEST_TIMEOUT_NS (10 * NS_PER_S) /* for a caller to send its whole request */
@@ -102,14 +103,9 @@ static void write_cluster(const struct control *self, int64_t now_us, struct wri
  * EXIT_PASS. */
 static void reply(const struct control *self, struct caller *caller, int64_t now_us,
                   enum exit_code code, const char *error) {
-    char *bytes = NULL;
-    size_t length = 0;
-    struct writer out = { .out = open_memstream(&bytes, &length) };
+    struct memory_stream json;
+    struct writer out = { .out = memory_stream_open(&json) };
     caller->stage = CALLER_ANSWERED;
-    if (out.out == NULL) {
-        sys_close(&caller->fd);
-        return;
-    }
 
     writer_begin(&out, NULL, '{');
     writer_bool(&out, "ok", code == EXIT_PASS);
@@ -119,8 +115,8 @@ static void reply(const struct control *self, struct caller *caller, int64_t now
     write_cluster(self, time_max(now_us, self->monitor->state.now_us), &out);
     writer_end(&out);
 
-    if (fclose(out.out) != 0 || bytes == NULL ||
-        write(caller->fd, bytes, length) != (ssize_t)length)
+    char *bytes = memory_stream_close(&json);
+    if (write(caller->fd, bytes, json.bytes) != (ssize_t)json.bytes)
         sys_close(&caller->fd);
     free(bytes);
 }
@@ -140,13 +136,11 @@ static void describe_error(const char *text, size_t length, const struct stateme
     text_appendf(out, "`%s`: %s", text_excerpt(quote, 80), error->message);
 }
 
-/* Keeps the lines of `scenario`, and starts the caller's batch.  Returns false if out of memory. */
-static bool start_batch(struct control *self, struct caller *caller,
+/* Keeps the lines of `scenario`, and starts the caller's batch. */
+static void start_batch(struct control *self, struct caller *caller,
                         const struct scenario *scenario, int64_t now_us) {
     const size_t bytes = (size_t)scenario->count * sizeof *scenario->line;
-    caller->lines = malloc(bytes);
-    if (caller->lines == NULL)
-        return false;
+    caller->lines = xmalloc(bytes);
 
     memcpy(caller->lines, scenario->line, bytes);
     struct monitor *monitor = self->monitor;
@@ -154,19 +148,14 @@ static bool start_batch(struct control *self, struct caller *caller,
     monitor->may_exit = set_union(monitor->may_exit, scenario_expected_exits(scenario));
     batch_start(&caller->batch, caller->lines, scenario->count, &self->context, now_us);
     caller->stage = CALLER_WAITING;
-    return true;
 }
 
 /* Handles the request in text[0..length), which is followed by a NUL. */
 static void handle_request(struct control *self, struct caller *caller, char *text, size_t length,
                            int64_t now_us) {
-    struct scenario *scenario = malloc(sizeof *scenario);
+    struct scenario *scenario = xmalloc(sizeof *scenario);
     struct statement_error error;
     struct text message = text_local(400);
-    if (scenario == NULL) {
-        reply(self, caller, now_us, EXIT_ENVIRONMENT, err_text(ERR_NO_MEMORY));
-        return;
-    }
 
     length = setup_split_one_liner(text, length);
     text[length] = '\0';
@@ -178,8 +167,8 @@ static void handle_request(struct control *self, struct caller *caller, char *te
         reply(self, caller, now_us, EXIT_USAGE, message.data);
     } else if (scenario->count == 0) {
         reply(self, caller, now_us, EXIT_PASS, NULL);
-    } else if (!start_batch(self, caller, scenario, now_us)) {
-        reply(self, caller, now_us, EXIT_ENVIRONMENT, err_text(ERR_NO_MEMORY));
+    } else {
+        start_batch(self, caller, scenario, now_us);
     }
 
     free(scenario);
@@ -197,12 +186,14 @@ static void read_from(struct control *self, struct caller *caller, const struct 
     struct buffer *request = &caller->request;
     const size_t length = strnlen(bytes, (size_t)count);
     const bool is_complete = length < (size_t)count;
-    if (buffer_bytes(request) + length > CONTROL_REQUEST_BYTES_MAX)
+    if (buffer_bytes(request) + length > CONTROL_REQUEST_BYTES_MAX) {
         reply(self, caller, 0, EXIT_USAGE,
               text_temp("the statements are longer than %d bytes", CONTROL_REQUEST_BYTES_MAX));
-    else if (!buffer_add(request, bytes, length + is_complete))
-        reply(self, caller, 0, EXIT_ENVIRONMENT, err_text(ERR_NO_MEMORY));
-    else if (is_complete)
+        return;
+    }
+
+    buffer_add(request, bytes, length + is_complete);
+    if (is_complete)
         handle_request(self, caller, request->data, buffer_bytes(request) - 1,
                        engine_now_us(engine));
 }
@@ -217,8 +208,8 @@ static void accept_caller(struct control *self) {
     if (accepted.fd < 0)
         return;
 
-    struct caller *caller = self->caller_count < CALLERS_MAX ? malloc(sizeof *caller) : NULL;
-    if (caller != NULL) {
+    if (self->caller_count < CALLERS_MAX) {
+        struct caller *caller = xmalloc(sizeof *caller);
         *caller = accepted;
         self->callers[self->caller_count++] = caller;
         return;
@@ -288,11 +279,9 @@ enum err control_open(const struct control_options *options, struct control **ou
     if (!options->is_enabled)
         return ERR_NONE;
 
-    struct control *self = calloc(1, sizeof *self);
+    struct control *self = xcalloc(1, sizeof *self);
     const long first_id = options->required_id != 0 ? options->required_id : (long)getpid();
-    const enum err err = self != NULL
-                             ? control_socket_listen(&self->listener, first_id, info)
-                             : err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+    const enum err err = control_socket_listen(&self->listener, first_id, info);
     if (err != ERR_NONE) {
         free(self);
         return options->required_id != 0 ? err : ERR_NONE;

@@ -14,7 +14,7 @@ int diagnostics_report(enum err err, const struct err_info *info) {
     if (err == ERR_NONE || err == ERR_PIPE_CLOSED)
         return EXIT_PASS;
 
-    const bool has_message = info != NULL && info->text[0] != '\0';
+    const bool has_message = info->text[0] != '\0';
     fputs("ringleader: ", stderr);
     print_lines(stderr, has_message ? info->text : err_text(err));
     print_lines(stderr, has_message ? info->details : "");

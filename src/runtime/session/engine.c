@@ -20,6 +20,7 @@
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/cluster.h"
 #include "runtime/threads/cluster_clock.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 
 #define WAIT_MAX_NS INT64_C(100000000) /* longest sleep before returning to the caller */
@@ -28,9 +29,7 @@
 
 static void enqueue(struct event_sink *sink, const struct event *event) {
     struct engine *self = (struct engine *)sink; /* its first member */
-    if (!buffer_add(&self->queue, event, sizeof *event))
-        self->err =
-            err_describe(&self->info, ERR_NO_MEMORY, "out of memory for the simulator's events");
+    buffer_add(&self->queue, event, sizeof *event);
 }
 
 /* Returns true if the engine has an error, its own or the network's. */
@@ -165,9 +164,7 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
 
 enum err engine_open_trace(struct engine *self, const char *path, struct trace_header *header) {
     *self = (struct engine){};
-    self->trace_source = calloc(1, sizeof *self->trace_source);
-    if (self->trace_source == NULL)
-        return ERR_NO_MEMORY;
+    self->trace_source = xcalloc(1, sizeof *self->trace_source);
 
     const enum err err = trace_source_open(self->trace_source, path, &self->info);
     if (err != ERR_NONE)

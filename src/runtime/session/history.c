@@ -1,8 +1,8 @@
 /* Stores the events of a run in memory, so that the dashboard can rewind to any time.
  *
  * Events are numbered from 0 and stored in blocks.  Each block starts with a snapshot of the state
- * and the view before its first event.  When memory is short, the oldest blocks are dropped and
- * self->first increases.
+ * and the view before its first event.  At the memory limit, the oldest blocks are dropped and
+ * self->first_retained increases.
  */
 #include "runtime/session/history.h"
 
@@ -18,6 +18,7 @@
 #include "core/trace/state.h"
 #include "core/trace/state_fold.h"
 #include "runtime/threads/buffer.h"
+#include "runtime/threads/memory.h"
 
 struct history_block {
     unsigned kinds; /* bit set of enum history_kind */
@@ -58,17 +59,12 @@ static bool drop_oldest(struct history *self) {
     return true;
 }
 
-static bool store_block(struct history *self) {
+static void store_block(struct history *self) {
     struct history_store *store = self->store;
-    void *copy = malloc(sizeof store->open_block);
-    if (copy == NULL || !buffer_add(&store->full_blocks, &copy, sizeof copy)) {
-        free(copy);
-        return false;
-    }
-
-    memcpy(copy, &store->open_block, sizeof store->open_block);
-    self->bytes += sizeof store->open_block;
-    return true;
+    struct history_block *copy = xmalloc(sizeof *copy);
+    *copy = store->open_block;
+    buffer_add(&store->full_blocks, &copy, sizeof(void *));
+    self->bytes += sizeof *copy;
 }
 
 static void begin_block(struct history *self) {
@@ -97,17 +93,14 @@ enum history_kind history_kind(const struct event *event) {
     }
 }
 
-bool history_open(struct history *self, const struct trace_header *header) {
+void history_open(struct history *self, const struct trace_header *header) {
     static uint64_t runs;
-    struct history_store *store = calloc(1, sizeof *store);
+    struct history_store *store = xcalloc(1, sizeof *store);
     *self = (struct history){ .id = ++runs, .bytes_max = HISTORY_BYTES_MAX, .store = store };
-    if (store == NULL)
-        return false;
 
     state_init(&store->state, header);
     view_init(&store->view, header, &store->state);
     begin_block(self);
-    return true;
 }
 
 void history_close(struct history *self) {
@@ -133,10 +126,7 @@ void history_add(struct history *self, const struct event *event) {
     if (at < HISTORY_BLOCK_EVENTS - 1)
         return;
 
-    while (self->first_retained < self->count && !store_block(self)) {
-        if (!drop_oldest(self))
-            self->first_retained = self->count; /* no memory even for this block alone */
-    }
+    store_block(self);
 
     /* Enforce the limit, but never drop the block that was just filled. */
     while (self->bytes > self->bytes_max &&

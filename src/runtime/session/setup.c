@@ -24,6 +24,7 @@
 #include "runtime/session/catalog.h"
 #include "runtime/session/comparison.h"
 #include "runtime/session/diagnostics.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/waiting.h"
 
 enum { SCENARIO_BYTES_MAX = 1 << 20 };
@@ -62,13 +63,6 @@ static void check_only_builtins(const struct scenario *scenario, struct diagnost
         diagnostics_add(diagnostics, EXIT_USAGE, line, column, SCENARIO_ONLY_EXAMPLES);
 }
 
-static void *allocate(size_t bytes, struct diagnostics *diagnostics) {
-    void *memory = malloc(bytes);
-    if (memory == NULL)
-        diagnostics_add(diagnostics, EXIT_ENVIRONMENT, 0, 0, err_text(ERR_NO_MEMORY));
-    return memory;
-}
-
 /* Returns a description of the text if it is a trace or JSON results, otherwise NULL. */
 static const char *detect_non_scenario(const char *bytes, size_t length) {
     struct text start = text_local(32);
@@ -102,9 +96,7 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
         return NULL;
     }
 
-    struct scenario *scenario = allocate(sizeof *scenario, diagnostics);
-    if (scenario == NULL)
-        return NULL;
+    struct scenario *scenario = xmalloc(sizeof *scenario);
 
     struct text name = text_local(NAME_BYTES);
     const char *slash = strrchr(diagnostics->source, '/');
@@ -190,9 +182,7 @@ struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
     if (listed != NULL && !setup_is_readable_file(path))
         return parse(listed->contents, listed->length, diagnostics);
 
-    char *loaded = allocate(LOADED_BYTES, diagnostics);
-    if (loaded == NULL)
-        return NULL;
+    char *loaded = xmalloc(LOADED_BYTES);
 
     struct scenario *scenario = NULL;
     size_t length;
@@ -220,9 +210,7 @@ struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagno
 
 struct scenario *setup_load_inline(const char *lines, struct diagnostics *diagnostics) {
     diagnostics_init(diagnostics, INLINE_SCENARIO_SOURCE);
-    char *loaded = allocate(LOADED_BYTES, diagnostics);
-    if (loaded == NULL)
-        return NULL;
+    char *loaded = xmalloc(LOADED_BYTES);
 
     const size_t length = strnlen(lines, LOADED_BYTES);
     memcpy(loaded, lines, length);

@@ -14,14 +14,12 @@
 #include "core/trace/subject.h"
 #include "core/trace/survives.h"
 #include "runtime/session/subject_session.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/node_threads.h"
 
 static enum err simulate(const struct trace_header *header, struct event_sink *sink,
-                         struct sim **out, struct err_info *info) {
-    *out = malloc(sizeof **out);
-    if (*out == NULL)
-        return err_describe(info, ERR_NO_MEMORY, "out of memory for the simulator");
-
+                         struct sim **out, struct err_info *) {
+    *out = xmalloc(sizeof **out);
     sim_init(*out, &header->cluster, header->seed);
     sim_start(*out, sink);
     return ERR_NONE;

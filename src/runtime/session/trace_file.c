@@ -13,6 +13,7 @@
 #include "core/trace/header.h"
 #include "core/trace/jsonl.h"
 #include "runtime/io/output.h"
+#include "runtime/threads/memory.h"
 
 /* Writes and flushes a line, so that the reader of a pipe sees it immediately.  On failure, stores
  * errno and stops writing. */
@@ -33,11 +34,7 @@ void trace_file_begin(struct trace_file *self, const struct trace_header *header
 
     /* The header contains the user's commands, each byte of which may be escaped as \u0009. */
     const size_t bytes = TRACE_LINE_BYTES + 6 * sizeof *header;
-    char *buffer = malloc(bytes);
-    if (buffer == NULL) {
-        *self = (struct trace_file){ .header = header, .write_errno = ENOMEM };
-        return;
-    }
+    char *buffer = xmalloc(bytes);
 
     struct text line = text_init(buffer, bytes);
     jsonl_write_header(header, &line);

@@ -5,8 +5,9 @@
 #include <string.h>
 
 #include "core/trace/event.h"
+#include "runtime/threads/memory.h"
 
-bool buffer_reserve(struct buffer *self, size_t bytes) {
+void buffer_reserve(struct buffer *self, size_t bytes) {
     /* A capacity of `space` leaves half of the buffer free, so a byte is seldom moved. */
     const size_t used = buffer_bytes(self), space = 2 * (used + bytes);
     if (used == 0) {
@@ -14,30 +15,22 @@ bool buffer_reserve(struct buffer *self, size_t bytes) {
         self->end = 0;
     }
     if (self->end + bytes <= self->capacity)
-        return true;
+        return;
     if (self->begin > 0)
         memmove(self->data, self->data + self->begin, used);
 
     self->begin = 0;
     self->end = used;
-    if (space <= self->capacity)
-        return true;
-
-    char *at = realloc(self->data, space);
-    if (at == NULL)
-        return false;
-
-    self->data = at;
-    self->capacity = space;
-    return true;
+    if (space > self->capacity) {
+        self->data = xrealloc(self->data, space);
+        self->capacity = space;
+    }
 }
 
-bool buffer_add(struct buffer *self, const void *data, size_t bytes) {
-    if (!buffer_reserve(self, bytes))
-        return false;
+void buffer_add(struct buffer *self, const void *data, size_t bytes) {
+    buffer_reserve(self, bytes);
     memcpy(self->data + self->end, data, bytes);
     self->end += bytes;
-    return true;
 }
 
 bool buffer_pop_event(struct buffer *self, int64_t until_us, struct event *out) {
@@ -54,7 +47,8 @@ bool buffer_pop_event(struct buffer *self, int64_t until_us, struct event *out) 
     return true;
 }
 
-bool buffer_add_line(struct buffer *self, const char *line, size_t length) {
-    return buffer_reserve(self, length + 1) && buffer_add(self, line, length) &&
-           buffer_add(self, "\n", 1);
+void buffer_add_line(struct buffer *self, const char *line, size_t length) {
+    buffer_reserve(self, length + 1);
+    buffer_add(self, line, length);
+    buffer_add(self, "\n", 1);
 }

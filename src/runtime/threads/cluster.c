@@ -29,12 +29,6 @@
 /* A channel and a wake pipe for each node, and the wake pipes of the housekeeper and the owner. */
 enum { FDS_MAX = 4 * NODES_MAX + 4 };
 
-enum err cluster_out_of_memory_error(struct err_info *info) {
-    return err_describe(
-        info, ERR_NO_MEMORY,
-        "out of memory for the cluster: close other programs or raise the limit (`ulimit -v`)");
-}
-
 enum err cluster_descriptor_error(struct err_info *info, const char *name) {
     const char *reason = strerror(errno);
     struct rlimit limit = {};
@@ -78,16 +72,16 @@ void cluster_request_owner(struct cluster *self) {
     cluster_wake_owner(self);
 }
 
-/* The network's sink: queues an event for the owner.  An allocation failure fails the cluster. */
+/* The network's sink: queues an event for the owner. */
 static void queue_event(struct event_sink *sink, const struct event *event) {
     struct cluster *self = (struct cluster *)sink; /* its first member */
-    self->has_failed = self->has_failed || !buffer_add(&self->queue, event, sizeof *event);
+    buffer_add(&self->queue, event, sizeof *event);
     self->step_events++;
 }
 
 bool cluster_begin_step(struct cluster *self) {
     lock(self);
-    if (self->has_failed || self->stopping) {
+    if (self->failure != ERR_NONE || self->stopping) {
         unlock(self);
         return false;
     }
@@ -100,7 +94,8 @@ bool cluster_begin_step(struct cluster *self) {
 }
 
 void cluster_end_step(struct cluster *self) {
-    const bool should_wake = self->has_failed || (self->is_owner_waiting && self->step_events > 0);
+    const bool should_wake =
+        self->failure != ERR_NONE || (self->is_owner_waiting && self->step_events > 0);
     if (should_wake)
         self->is_owner_waiting = false;
     unlock(self);
@@ -278,12 +273,10 @@ static void run_commands(struct cluster *self, const struct command *commands, i
 }
 
 void cluster_submit(struct cluster *self, const struct command *commands, int count) {
-    if (self->has_started || count == 0) {
+    if (self->has_started || count == 0)
         run_commands(self, commands, count);
-    } else if (!buffer_add(&self->early_commands, commands, (size_t)count * sizeof *commands)) {
-        self->network->err = cluster_out_of_memory_error(&self->network->info);
-        cluster_stop(self);
-    }
+    else
+        buffer_add(&self->early_commands, commands, (size_t)count * sizeof *commands);
 }
 
 void cluster_notify_idle(struct cluster *self) {
@@ -328,7 +321,7 @@ enum engine_status cluster_next_event(struct cluster *self, int64_t until_us, st
     if (buffer_bytes(&self->queue) > 0) {
         if (buffer_pop_event(&self->queue, until_us, out))
             status = ENGINE_EVENT;
-    } else if (self->stopping || self->has_failed) {
+    } else if (self->stopping || self->failure != ERR_NONE) {
         status = ENGINE_END;
     } else if (cluster_clock_read(&self->clock, sys_now_ns()) < until_us) {
         if (!self->is_owner_needed)
@@ -339,12 +332,9 @@ enum engine_status cluster_next_event(struct cluster *self, int64_t until_us, st
 
     unlock(self);
 
-    /* An unrequested end without a recorded failure means that memory ran out. */
     if (status == ENGINE_END && !self->stopping) {
         self->network->info = self->failure_info;
-        self->network->err = self->failure != ERR_NONE
-                                 ? self->failure
-                                 : cluster_out_of_memory_error(&self->network->info);
+        self->network->err = self->failure;
         cluster_stop(self);
     }
 

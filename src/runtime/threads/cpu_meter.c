@@ -232,13 +232,13 @@ static void read_thread(struct cpu_meter *self, struct metered_thread *before, i
                           stat_fields(text)[0] == 'R';
     }
 
-    /* Without memory, omit the thread, or the next reading would count all its past as new. */
-    if (!exists || !buffer_add(&self->threads, &now, sizeof now)) {
+    if (!exists) {
         thread_files_close(&now.files);
         out->has_changed = true;
         return;
     }
 
+    buffer_add(&self->threads, &now, sizeof now);
     out->has_changed |= now.has_run;
     out->ran_ns += time_max(now.ran_ns - before->ran_ns, 0);
     out->sum_ns += time_max(waited_ns, 0);

@@ -17,6 +17,7 @@
 #include "core/trace/event.h"
 #include "runtime/threads/cluster.h"
 #include "runtime/threads/cpu_meter.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 
 #define READ_EVERY_NS (200 * NS_PER_MS)
@@ -89,10 +90,8 @@ static void free_monitor(struct load_monitor *self) {
 
 enum err load_monitor_open(struct cluster *cluster, struct load_monitor **out,
                            struct err_info *info) {
-    struct load_monitor *self = calloc(1, sizeof *self);
+    struct load_monitor *self = xcalloc(1, sizeof *self);
     *out = NULL;
-    if (self == NULL)
-        return cluster_out_of_memory_error(info);
 
     enum err err = ERR_NONE;
     self->cluster = cluster;

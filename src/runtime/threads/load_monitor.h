@@ -6,8 +6,7 @@
 struct cluster;
 struct load_monitor;
 
-/* Starts the thread and sets *out, which the caller owns.  Errors: ERR_NO_MEMORY, ERR_NO_FD,
- * ERR_NO_THREAD. */
+/* Starts the thread and sets *out, which the caller owns.  Errors: ERR_NO_FD, ERR_NO_THREAD. */
 enum err load_monitor_open(struct cluster *cluster, struct load_monitor **out,
                            struct err_info *info);
 /* Emits a final reading unless the cluster has stopped, and frees the monitor.  Call without the

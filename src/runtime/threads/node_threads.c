@@ -31,6 +31,7 @@
 #include "core/trace/header.h"
 #include "runtime/threads/cluster.h"
 #include "runtime/threads/cluster_clock.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 
 #define TICK_NS (100 * NS_PER_MS) /* well below CLUSTER_CLOCK_GAP_NS */
@@ -255,10 +256,8 @@ static void close_pipes(struct network *network) {
 
 enum err threads_open(const struct trace_header *header, struct cluster **out,
                       struct err_info *info) {
-    struct threads *self = calloc(1, sizeof *self);
+    struct threads *self = xcalloc(1, sizeof *self);
     *out = NULL;
-    if (self == NULL)
-        return cluster_out_of_memory_error(info);
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         self->channel[node].pipe[0] = -1;

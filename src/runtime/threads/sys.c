@@ -16,6 +16,7 @@
 #include "core/base/macros.h"
 #include "core/base/require.h"
 #include "core/base/time.h"
+#include "runtime/threads/memory.h"
 
 /* A run can need over 128 KiB.  ThreadSanitizer keeps some 800 KiB of its own on each stack. */
 enum { STACK_BYTES = 2 * 1024 * 1024 };
@@ -144,5 +145,5 @@ bool sys_read_file(const char *path, char *out, size_t bytes) {
 
 void *sys_shared_memory(size_t bytes) {
     void *memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    return memory != MAP_FAILED ? memory : NULL;
+    return memory_check(memory != MAP_FAILED ? memory : NULL);
 }

@@ -7,6 +7,7 @@
 #include "systems/clock/tracer.h"
 
 #include "core/base/text.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 #include "systems/clock/calls.h"
 #include "systems/clock/tracee.h"
@@ -268,9 +269,7 @@ static sigset_t awaited_signals(void) {
 
 struct clock_tracer *clock_tracer_new(void) {
     const sigset_t set = awaited_signals();
-    struct clock_tracer *self = calloc(1, sizeof *self);
-    if (self == NULL)
-        return NULL;
+    struct clock_tracer *self = xcalloc(1, sizeof *self);
 
     if (!clock_vdso_init(&self->calls.vdso)) {
         free(self);

@@ -16,6 +16,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/trace/command.h"
+#include "runtime/threads/memory.h"
 
 /* Sizes of headers without options, and offsets within them. */
 enum { ETHERNET_BYTES = 14, ETHERNET_SOURCE = 6, ETHERNET_TYPE = 12, TYPE_IPV4 = 0x0800 };
@@ -149,16 +150,11 @@ static struct connection *find(const struct link_connections *link, const struct
     return NULL;
 }
 
-/* Returns a slot for a new connection, or NULL if memory runs out. */
+/* Returns a slot for a new connection. */
 static struct connection *add(struct link_connections *link) {
     if (link->count == link->capacity) {
-        const size_t capacity = 2 * link->capacity + 8;
-        struct connection *grown = realloc(link->connections, capacity * sizeof *grown);
-        if (grown == NULL)
-            return NULL;
-
-        link->connections = grown;
-        link->capacity = capacity;
+        link->capacity = 2 * link->capacity + 8;
+        link->connections = xrealloc(link->connections, link->capacity * sizeof *link->connections);
     }
 
     return &link->connections[link->count++];
@@ -181,10 +177,6 @@ static void open_connection(struct connections *self, const struct segment *syn_
                             struct connection *earlier) {
     struct link_connections *link = link_of(self, syn_ack->from.node, syn_ack->to.node);
     struct connection *connection = earlier != NULL ? earlier : add(link);
-    if (connection == NULL) {
-        self->out_of_memory = true;
-        return;
-    }
 
     *connection = (struct connection){ .end = { syn_ack->from, syn_ack->to } };
     connection->end[1].expected_sequence = syn_ack->sequence + 1;

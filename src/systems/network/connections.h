@@ -36,7 +36,6 @@ struct connections {
     /* Delivers a frame to a node immediately, bypassing link faults. */
     void (*inject_frame)(struct connections *self, uint8_t to, const uint8_t *frame, size_t length);
     bool has_unreported_resets;
-    bool out_of_memory;
 
     /* Indexed by [lower node][higher node]. */
     struct link_connections {

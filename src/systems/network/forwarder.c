@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "core/base/node.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 #include "systems/network/peer_owner.h"
 #include "systems/network/relay.h"
@@ -147,13 +148,13 @@ static void accept_connection(struct forwarding *self, const struct listener *li
     if (client_fd < 0)
         return;
 
-    struct connection *connection = calloc(1, sizeof *connection);
-    const int server_fd = connection != NULL ? connect_to_target(self, listener, client_fd) : -1;
+    const int server_fd = connect_to_target(self, listener, client_fd);
     if (server_fd < 0) {
         relay_reset_socket(client_fd);
-        free(connection);
         return;
     }
+
+    struct connection *connection = xcalloc(1, sizeof *connection);
 
     connection->relay.fds[RELAY_CLIENT] = client_fd;
     connection->relay.fds[RELAY_SERVER] = server_fd;
@@ -283,9 +284,7 @@ bool forwarder_start(struct forwarder *self, struct err_info *info) {
     if (self->published.count == 0 && self->host_ports.count == 0)
         return true;
 
-    struct forwarding *state = calloc(1, sizeof *state);
-    if (state == NULL)
-        return err_describe(info, false, "cannot start forwarding ports: %s", strerror(errno));
+    struct forwarding *state = xcalloc(1, sizeof *state);
 
     const bool has_started = fork_forwarder(self, state, info);
     free(state);

@@ -40,9 +40,6 @@ struct components {
 
 struct components *components_open(const char *manager, const char *server) {
     struct components *self = sys_shared_memory(sizeof *self);
-    if (self == NULL)
-        return NULL;
-
     self->command_substring[COMPONENT_MANAGER] = manager;
     self->command_substring[COMPONENT_SERVER] = server;
     return self;
@@ -57,7 +54,8 @@ static bool read_command_line(pid_t pid, struct buffer *line) {
     char path[64];
     ENSURE(text_format_exact(path, sizeof path, "/proc/%ld/cmdline", (long)pid));
     int fd = open(path, O_RDONLY | O_CLOEXEC);
-    for (ssize_t count = 1; fd >= 0 && count > 0 && buffer_reserve(line, READ_BYTES + 1);) {
+    for (ssize_t count = 1; fd >= 0 && count > 0;) {
+        buffer_reserve(line, READ_BYTES + 1);
         count = read(fd, line->data + line->end, READ_BYTES);
         line->end += count > 0 ? (size_t)count : 0;
     }

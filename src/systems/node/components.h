@@ -19,7 +19,7 @@ struct components;
 
 /* Allocates the shared state, which is never freed.  Call before forking the supervisor.  `manager`
  * and `server` are substrings of the components' command lines.  They are borrowed and may be "".
- * Returns NULL and sets errno on failure. */
+ */
 struct components *components_open(const char *manager, const char *server);
 
 /* The next four functions ignore the process exempt_pid (0 for none) and its descendants. */

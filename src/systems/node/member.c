@@ -1019,8 +1019,6 @@ void member_main(void) {
         self.verbs[MEMBER_VERB_START].command, pop_variable(SUPERVISOR_VERB_VARIABLE),
         components_open(pop_variable(MEMBER_MANAGER_VARIABLE), pop_variable(MEMBER_SERVER_VARIABLE))
     };
-    if (self.supervised.components == NULL)
-        sandbox_io_fail("cannot allocate shared memory: ", strerror(errno));
     self.has_supervisor = self.supervised.verb_command[0] != '\0';
 
     const bool as_root = pop_variable(MEMBER_ROOT_VARIABLE)[0] != '\0';

@@ -157,26 +157,25 @@ static bool mentions_path(const char *text, const char *path) {
 }
 
 /* Appends the environment with which we were started, which still has the commands of the verbs. */
-static bool read_environment(struct buffer *out) {
+static void read_environment(struct buffer *out) {
     FILE *file = fopen("/proc/self/environ", "re");
     if (file == NULL)
-        return true;
+        return;
 
-    bool ok = true;
-    for (int byte; ok && (byte = getc(file)) != EOF;)
-        ok = buffer_add(out, &(char){ (char)(byte == '\0' ? '\n' : byte) }, 1);
+    for (int byte; (byte = getc(file)) != EOF;)
+        buffer_add(out, &(char){ (char)(byte == '\0' ? '\n' : byte) }, 1);
     fclose(file);
-    return ok;
 }
 
 /* Restores the entries of a covered directory that are needed: all, if it is the current directory.
  */
-static bool restore_needed(DIR *host_dir, const char *dir) {
+static void restore_needed(DIR *host_dir, const char *dir) {
     struct buffer needed = {};
-    const bool ok = buffer_add_line(&needed, current.path, strlen(current.path)) &&
-                    read_environment(&needed) && buffer_add(&needed, "", 1);
+    buffer_add_line(&needed, current.path, strlen(current.path));
+    read_environment(&needed);
+    buffer_add(&needed, "", 1);
 
-    for (const struct dirent *entry; ok && (entry = readdir(host_dir)) != NULL;) {
+    for (const struct dirent *entry; (entry = readdir(host_dir)) != NULL;) {
         char path[PATH_MAX], relative[PATH_MAX];
         ENSURE(text_format_exact(path, sizeof path, "%s/%s", dir, entry->d_name));
         ENSURE(text_format_exact(relative, sizeof relative, "../%s", entry->d_name));
@@ -187,7 +186,6 @@ static bool restore_needed(DIR *host_dir, const char *dir) {
     }
 
     free(needed.data);
-    return ok;
 }
 
 static bool cover_dir(int index, const struct mounts_plan *plan) {
@@ -204,8 +202,9 @@ static bool cover_dir(int index, const struct mounts_plan *plan) {
 
     /* Paths in /run always refer to the node's own.  The machine's /run holds its resolver, for
      * example. */
-    const bool is_covered = mount("tmpfs", dir, "tmpfs", PLAIN_FILES, NULL) == 0 &&
-                            (index == COVER_RUN || restore_needed(host_dir, dir));
+    const bool is_covered = mount("tmpfs", dir, "tmpfs", PLAIN_FILES, NULL) == 0;
+    if (is_covered && index != COVER_RUN)
+        restore_needed(host_dir, dir);
 
     const size_t length = strlen(dir);
     for (size_t i = 0; is_covered && i < COUNT_OF(preserved); i++) {

@@ -12,6 +12,7 @@
 #include "runtime/program/launcher.h"
 #include "runtime/program/process.h"
 #include "runtime/threads/cluster.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 #include "systems/node/members.h"
 #include "systems/node/node_config.h"
@@ -27,10 +28,7 @@ struct probe_member {
 static struct probe_member *new_member(const struct trace_header *header,
                                        const struct system_config *config,
                                        struct launcher *launcher) {
-    struct probe_member *self = calloc(1, sizeof *self);
-    if (self == NULL)
-        return NULL;
-
+    struct probe_member *self = xcalloc(1, sizeof *self);
     members_init(&self->members, &self->host, header, config, launcher);
     self->packet_fd = -1;
     return self;
@@ -46,8 +44,6 @@ int probe_run_command(const struct trace_header *header, const struct system_con
                       const struct probe_options *options, struct launcher *launcher) {
     struct probe_member *self = new_member(header, config, launcher);
     struct err_info info;
-    if (self == NULL)
-        return -1;
 
     const uint8_t id = options->node;
     struct process *process = &self->host.node[id].process;
@@ -75,8 +71,6 @@ enum err probe_movable_clocks(struct launcher *launcher, struct err_info *info) 
     system_setup(&header)->movable_clocks = true;
     struct probe_member *self =
         new_member(&header, &(struct system_config){ .command = { ":" } }, launcher);
-    if (self == NULL)
-        return cluster_out_of_memory_error(info);
 
     enum err err = members_create_shared_dir(&self->members, info);
     if (err == ERR_NONE)

@@ -12,6 +12,7 @@
 #include "core/base/node.h"
 #include "core/base/time.h"
 #include "core/trace/event.h"
+#include "runtime/threads/memory.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/workload/lookups.h"
@@ -117,14 +118,8 @@ static size_t add_write(struct clients *self, uint8_t client) {
     if (!set_is_empty(self->separated_leaders))
         return 0;
     if (self->count == self->capacity) {
-        const size_t capacity = 2 * self->capacity + 1024;
-        struct write_record *write_record = realloc(self->writes, capacity * sizeof *write_record);
-        self->out_of_memory |= write_record == NULL;
-        if (write_record == NULL)
-            return 0;
-
-        self->writes = write_record;
-        self->capacity = capacity;
+        self->capacity = 2 * self->capacity + 1024;
+        self->writes = xrealloc(self->writes, self->capacity * sizeof *self->writes);
     }
 
     /* Invoked now, not yet acknowledged or found, and attributed to the client's own node. */
@@ -230,7 +225,7 @@ size_t clients_begin_lookup(struct clients *self, uint8_t client) {
 
 void clients_complete_lookup(struct clients *self, uint8_t client, enum lookup_result result,
                              uint8_t server) {
-    self->out_of_memory |= !lookups_end(&self->lookups, client, result, server, self->now_us);
+    lookups_end(&self->lookups, client, result, server, self->now_us);
 }
 
 /* Returns the outcome of a write according to the round whose losses have just been reported. */

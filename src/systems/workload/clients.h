@@ -65,7 +65,6 @@ struct clients {
     int64_t now_us;              /* set by the caller */
     struct write_record *writes; /* owned; number n is [n - 1] */
     size_t count, capacity;
-    bool out_of_memory;
     /* Set by the caller if the system stores no data.  Read rounds then finish without reads and
      * find no loss. */
     bool stores_nothing;
@@ -92,12 +91,11 @@ struct clients {
 void clients_free(struct clients *self);
 
 /* Allocates and returns the number that `client` must write now.  Returns 0 if its previous write
- * is pending, its next write is not due, clients_read_separately() was called, or memory runs
- * out. */
+ * is pending, its next write is not due, or clients_read_separately() was called. */
 size_t clients_begin_write(struct clients *self, uint8_t client);
 
 /* Allocates and returns a number for a write whose result is not recorded.  Returns 0 if
- * clients_read_separately() was called, or memory runs out. */
+ * clients_read_separately() was called. */
 size_t clients_allocate_spare_number(struct clients *self);
 
 /* Records the result of a client's write.  `leader` is the node that accepted it according to the

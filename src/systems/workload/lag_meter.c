@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "core/base/node.h"
+#include "runtime/threads/memory.h"
 #include "systems/subject/trace/lag.h"
 
 void lag_meter_free(struct lag_meter *self) {
@@ -25,22 +26,15 @@ static size_t first_beyond(const struct metered_node *self, uint64_t position) {
     return low;
 }
 
-/* Returns false if memory runs out. */
-static bool add_sample(struct metered_node *self, struct lag_sample sample) {
+static void add_sample(struct metered_node *self, struct lag_sample sample) {
     if (self->sample_count > 0 && self->samples[self->sample_count - 1].position >= sample.position)
-        return true;
+        return;
     if (self->sample_count == self->sample_capacity) {
-        const size_t capacity = 2 * self->sample_capacity + 256;
-        struct lag_sample *samples = realloc(self->samples, capacity * sizeof *samples);
-        if (samples == NULL)
-            return false;
-
-        self->samples = samples;
-        self->sample_capacity = capacity;
+        self->sample_capacity = 2 * self->sample_capacity + 256;
+        self->samples = xrealloc(self->samples, self->sample_capacity * sizeof *self->samples);
     }
 
     self->samples[self->sample_count++] = sample;
-    return true;
 }
 
 void lag_meter_record(struct lag_meter *self, uint8_t node, struct lag_report report,
@@ -50,7 +44,7 @@ void lag_meter_record(struct lag_meter *self, uint8_t node, struct lag_report re
     if (report.has_position && report.is_leader)
         metered->sample_count = first_beyond(metered, report.position);
     if (report.has_position)
-        report.has_position = add_sample(metered, (struct lag_sample){ now_us, report.position });
+        add_sample(metered, (struct lag_sample){ now_us, report.position });
 
     metered->report = report;
     metered->reported_us = now_us;

@@ -38,8 +38,7 @@ struct lag_meter {
 
 void lag_meter_free(struct lag_meter *self);
 
-/* Records a node's report.  Pass a zeroed one when the node goes down.  If memory runs out, the
- * report counts as one without a position. */
+/* Records a node's report.  Pass a zeroed one when the node goes down. */
 void lag_meter_record(struct lag_meter *self, uint8_t node, struct lag_report report,
                       int64_t now_us);
 

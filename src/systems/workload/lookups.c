@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/trace/event.h"
+#include "runtime/threads/memory.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/writes.h"
@@ -32,23 +33,16 @@ void lookups_handle_node_down(struct lookups *self, uint8_t client) {
     self->reader[client].number = 0;
 }
 
-/* Returns false if memory runs out. */
-static bool enqueue(struct lookups *self, const struct lookup *lookup) {
+static void enqueue(struct lookups *self, const struct lookup *lookup) {
     if (self->count == self->capacity) {
-        const size_t capacity = 2 * self->capacity + 64;
-        struct lookup *pending = realloc(self->pending, capacity * sizeof *pending);
-        if (pending == NULL)
-            return false;
-
-        self->pending = pending;
-        self->capacity = capacity;
+        self->capacity = 2 * self->capacity + 64;
+        self->pending = xrealloc(self->pending, self->capacity * sizeof *self->pending);
     }
 
     self->pending[self->count++] = *lookup;
-    return true;
 }
 
-bool lookups_end(struct lookups *self, uint8_t client, enum lookup_result result, uint8_t server,
+void lookups_end(struct lookups *self, uint8_t client, enum lookup_result result, uint8_t server,
                  int64_t now_us) {
     struct lookup_reader *reader = &self->reader[client];
     const struct lookup lookup = { .number = reader->number,
@@ -59,7 +53,7 @@ bool lookups_end(struct lookups *self, uint8_t client, enum lookup_result result
                                    .is_found = result == LOOKUP_FOUND };
     reader->number = 0;
     if (lookup.number == 0 || result == LOOKUP_UNKNOWN)
-        return true;
+        return;
 
     self->completed_count++;
     if (!lookup.is_found)
@@ -67,7 +61,8 @@ bool lookups_end(struct lookups *self, uint8_t client, enum lookup_result result
 
     const bool is_relevant =
         reader->missed_us != 0 && lookup.invoked_us - reader->missed_us <= STALE_GAP_US;
-    return !is_relevant || enqueue(self, &lookup);
+    if (is_relevant)
+        enqueue(self, &lookup);
 }
 
 bool lookups_has_pending_miss(const struct lookups *self) {

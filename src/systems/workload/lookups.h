@@ -54,8 +54,8 @@ void lookups_free(struct lookups *self);
 bool lookups_is_due(const struct lookups *self, uint8_t client, int64_t now_us);
 /* Records that `client` starts looking up `number`, whose write was acknowledged. */
 void lookups_begin(struct lookups *self, uint8_t client, size_t number, int64_t now_us);
-/* Records the result of the client's lookup.  Returns false if memory runs out. */
-bool lookups_end(struct lookups *self, uint8_t client, enum lookup_result result, uint8_t server,
+/* Records the result of the client's lookup. */
+void lookups_end(struct lookups *self, uint8_t client, enum lookup_result result, uint8_t server,
                  int64_t now_us);
 /* Drops the pending lookup of a client that has gone down. */
 void lookups_handle_node_down(struct lookups *self, uint8_t client);

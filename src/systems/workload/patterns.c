@@ -12,6 +12,7 @@
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "runtime/program/redact.h"
+#include "runtime/threads/memory.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/system_setup.h"
 
@@ -64,22 +65,17 @@ static enum err compile(struct patterns *self, enum work_kind kind, int index, c
                             patterns_option_name(kind), (const char *)message, (int)offset, source);
     }
 
-    if (pattern->code != NULL)
-        pattern->match = pcre2_match_data_create_from_pattern(pattern->code, NULL);
-    if (pattern->match == NULL)
-        return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+    pattern->match =
+        memory_check(pcre2_match_data_create_from_pattern(memory_check(pattern->code), NULL));
 
     return ERR_NONE;
 }
 
 enum err patterns_open(const char *const sources[PATTERN_KINDS], struct patterns **out,
                        struct err_info *info) {
-    struct patterns *self = calloc(1, sizeof *self);
+    struct patterns *self = xcalloc(1, sizeof *self);
     *out = NULL;
-    if (self == NULL || (self->limits = pcre2_match_context_create(NULL)) == NULL) {
-        free(self);
-        return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
-    }
+    self->limits = memory_check(pcre2_match_context_create(NULL));
 
     (void)pcre2_set_match_limit(self->limits, MATCH_STEPS_MAX);
     for (enum work_kind kind = WORK_PIECE; kind <= WORK_ENDS; kind++) {
@@ -138,8 +134,11 @@ bool patterns_match(struct patterns *self, const char *line, struct pattern_matc
     uint8_t works = 0;
     for (const struct pattern *pattern = self->items; pattern < self->items + self->count;
          pattern++) {
-        if (pcre2_match(pattern->code, (PCRE2_SPTR)line, strlen(line), 0, 0, pattern->match,
-                        self->limits) <= 0)
+        const int status = pcre2_match(pattern->code, (PCRE2_SPTR)line, strlen(line), 0, 0,
+                                       pattern->match, self->limits);
+        if (status == PCRE2_ERROR_NOMEMORY)
+            out_of_memory();
+        if (status <= 0)
             continue;
 
         if (pattern->kind == WORK_PIECE)

@@ -29,7 +29,7 @@ struct pattern_match {
 
 /* Compiles the patterns of each enum work_kind, one per line.  A source of NULL or "" means none.
  * The caller closes *out, which is NULL on failure.  On a syntax error or too many patterns,
- * returns ERR_USAGE with the option.  May also return ERR_NO_MEMORY. */
+ * returns ERR_USAGE with the option. */
 enum err patterns_open(const char *const sources[PATTERN_KINDS], struct patterns **out,
                        struct err_info *info);
 /* Validates the patterns of `setup` and sets its `groups`.  Returns the errors of patterns_open(),

@@ -107,13 +107,13 @@ static void on_interval(struct summary_intervals *intervals,
         self->health[bin] = worse_health(self->health[bin], health);
 }
 
-bool playhead_open(struct playhead *self, const struct trace_header *header, bool is_recording) {
+void playhead_open(struct playhead *self, const struct trace_header *header, bool is_recording) {
     *self = (struct playhead){ .header = header,
                                .marks = { .intervals.put = on_interval, .bin_us = MARKS_BIN_US },
                                .is_recording = is_recording,
                                .is_past = is_recording,
                                .first_violation = SIZE_MAX };
-    return history_open(&self->history, header);
+    history_open(&self->history, header);
 }
 
 void playhead_close(struct playhead *self) {

@@ -18,6 +18,7 @@
 #include "core/trace/header.h"
 #include "core/trace/summary.h"
 #include "runtime/io/output.h"
+#include "runtime/threads/memory.h"
 #include "tui/draw/screenshot.h"
 #include "tui/model/status_message.h"
 #include "tui/model/command_log.h"
@@ -117,16 +118,12 @@ bool save_screen(struct dashboard *d, const char *path) {
 
 /* ---- reports ---- */
 
-/* Returns a run record of the events still in the history, or NULL if out of memory. */
+/* Returns a run record of the events still in the history. */
 static struct run_record *record_history(const struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     struct event event;
-    struct history_cursor *earliest = calloc(1, sizeof *earliest);
-    struct run_record *record = earliest != NULL ? run_record_new(&d->session->header) : NULL;
-    if (record == NULL) {
-        free(earliest);
-        return NULL;
-    }
+    struct history_cursor *earliest = xcalloc(1, sizeof *earliest);
+    struct run_record *record = run_record_new(&d->session->header);
 
     if (history->first_retained > 0)
         run_record_start_from(record,
@@ -145,14 +142,10 @@ static void describe_run(const struct dashboard *d, struct run_record *record,
     struct results results;
     results_init(&results, NULL);
     struct entry *entry = run_entry_add_session(&results, d->session, record->timeline.end_us, "");
-    document->is_out_of_memory |= entry == NULL;
-
-    if (entry != NULL) {
-        entry->summary = record->summary;
-        entry->record = record;
-        entry_blocks_add_report(document, &results, entry);
-        entry->record = NULL;
-    }
+    entry->summary = record->summary;
+    entry->record = record;
+    entry_blocks_add_report(document, &results, entry);
+    entry->record = NULL;
 
     results_free(&results);
 }
@@ -165,23 +158,15 @@ static bool write_new(const struct dashboard *d, const struct document *document
     (void)document_format_of(file, &format);
 
     FILE *out = output_create(file, d->is_scripted, info);
-    const bool has_memory = out == NULL || document_write(document, format, out);
-    if (!output_close_created(out, file, info))
-        return false;
-    if (has_memory)
-        return true;
-
-    unlink(file);
-    output_error(file, ERR_NO_MEMORY, err_text(ERR_NO_MEMORY), info);
-    return false;
+    if (out != NULL)
+        document_write(document, format, out);
+    return output_close_created(out, file, info);
 }
 
 static bool write_files(struct dashboard *d, const char *file, const char *second) {
     struct document document = {};
     struct err_info info;
     struct run_record *record = record_history(d);
-    if (record == NULL)
-        return status_message_error(d, "%s", err_text(ERR_NO_MEMORY));
 
     describe_run(d, record, &document);
 

@@ -176,8 +176,8 @@ static struct search_result run_model_checker(const char *name, const char *opti
     const struct search_limits limits = { .jobs = 1,
                                           .states_max = states_max,
                                           .memory_max_bytes = 1 << 30 };
-    REQUIRE(configure(&checker_config, options, reductions) &&
-            explore_run(&checker_config, &limits, &result));
+    REQUIRE(configure(&checker_config, options, reductions));
+    explore_run(&checker_config, &limits, &result);
     const bool is_endless =
         result.is_violated && (result.path.loop_start >= 0 || result.path.has_unbounded_terms);
     struct search_result search_result = {

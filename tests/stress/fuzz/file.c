@@ -56,8 +56,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     fflush(file);
 #define RUN_COMMAND(command, ...)                                                                  \
     run_command(command, (char *[]){ (char[]){ "ringleader" }, __VA_ARGS__, path, NULL })
-    enum file_type content;
-    if (!file_type_detect(path, &content) || content != FILE_TYPE_TRACE)
+    if (file_type_detect(path) != FILE_TYPE_TRACE)
         return 0;
     if (RUN_COMMAND(cmd_explain.main, "explain") == EXIT_USAGE)
         return 0; /* every command would reject it */

@@ -24,7 +24,7 @@ static void write_report(struct results *results, FILE *out) {
     struct document report = {};
     results_conclude(results, 0);
     results->kind->describe(results, FOR_REPORT, &report);
-    ENSURE(document_write(&report, DOCUMENT_MARKDOWN, out));
+    document_write(&report, DOCUMENT_MARKDOWN, out);
     document_free(&report);
 }
 
@@ -56,8 +56,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     snprintf(path, sizeof path, "/dev/fd/%d", fileno(file));
     const struct explain_request request = { .paths = (char *[]){ path }, .path_count = 1 };
 
-    enum file_type content;
-    bool is_read = file_type_detect(path, &content) && content == FILE_TYPE_RESULTS;
+    bool is_read = file_type_detect(path) == FILE_TYPE_RESULTS;
     for (enum results_format format = 0; is_read && format <= RESULTS_TAP; format++) {
         struct explain_input input;
         is_read = explain_input_open(&input, &request, &(struct err_info){}) == ERR_NONE;

@@ -72,7 +72,7 @@ TEST(the_best_violation_of_a_level_is_found_by_a_shortest_path) {
     model.context = &(int){ 20 };
     struct search *search = search_run(&model, &limits, &stats);
     assert_int_equal(stats.violation_rank, 1);
-    assert_true(search_build_path(search, stats.violating_state, &path));
+    search_build_path(search, stats.violating_state, &path);
     assert_int_equal(path.initial_index, 7);
     assert_int_equal(path.length, 20);
     assert_int_equal(path.fingerprints[19], search_fingerprint(&(struct point){ 20, 7 }, 4));

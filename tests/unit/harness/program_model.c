@@ -84,7 +84,7 @@ static bool is_confirmed(void) {
     static struct monitor monitor;
     monitor_init(&monitor, &check.header, NULL);
     monitor.checked_properties = UINT32_C(1) << check.violated_property;
-    assert_true(program_replay(&check, &monitor.sink));
+    program_replay(&check, &monitor.sink);
     const int64_t open_us = monitor_pending_until_us(&monitor, monitor.state.now_us);
     if (open_us != TIME_DISTANT_PAST)
         monitor_check_deadlines(&monitor, open_us + 1);
@@ -169,7 +169,7 @@ static int compare_saved(const void *a, const void *b) {
 }
 
 /* Saves the state, and all its renamings if symmetry reduction merged them. */
-static bool save_state(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
+static void save_state(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
     const struct move_scope *scope = context;
     struct explorer *explorer = scope->explorer;
     for (int p = 0; p < (!scope->uses_symmetry ? 1 : explorer->nodes == 2 ? 2 : 6); p++) {
@@ -181,7 +181,6 @@ static bool save_state(void *context, const uint8_t *bytes, uint32_t number, uin
             symmetry_apply(explorer, p, (const uint16_t *)bytes, one->state);
         one->key = key_of(explorer, one->state);
     }
-    return true;
 }
 
 static bool has_messages(const struct explorer *explorer, const uint16_t *sets,
@@ -196,7 +195,7 @@ static bool has_messages(const struct explorer *explorer, const uint16_t *sets,
     return true;
 }
 
-static bool find_cover(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
+static void find_cover(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
     const struct explorer *explorer = ((const struct move_scope *)context)->explorer;
     const uint16_t *state = (const uint16_t *)bytes;
     const struct saved_state expected = { .key = key_of(explorer, state) };
@@ -206,10 +205,9 @@ static bool find_cover(void *context, const uint8_t *bytes, uint32_t number, uin
         at--;
     for (; at != NULL && at < saved_state + saved_count && at->key == expected.key; at++) {
         if (has_messages(explorer, at->state, state))
-            return true;
+            return;
     }
     uncovered++;
-    return true;
 }
 
 static void visit_all(bool sets, bool symmetric) {

@@ -53,7 +53,8 @@ static void run(uint64_t seed, enum quorum_policy policy, struct rule_set broken
     clean_up();
     plan_generate(&plan, &options, seed);
     header = plan_trace_header(&plan, "test");
-    assert_true(history_open(&history, &header) && history_open(&no_reasons, &header));
+    history_open(&history, &header);
+    history_open(&no_reasons, &header);
     trial_execute(&trial, &plan, &(struct run_spec){}, &sink, &result);
     assert_true(history.count > 40);
 }

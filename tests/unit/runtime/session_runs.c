@@ -425,7 +425,7 @@ TEST(time_passes_in_a_lesson_even_if_all_nodes_are_down) {
 static void record_first(const char *text) {
     open_session(text, (struct session_options){ .min_duration_us = 6 * US_PER_S });
     history_close(&first);
-    assert_true(history_open(&first, &header));
+    history_open(&first, &header);
     while (session_next(&session, ENGINE_BLOCK, &event) == ENGINE_EVENT)
         history_add(&first, &event);
 }

@@ -154,7 +154,7 @@ static const struct event *nth(size_t number) {
 
 static void fill(size_t bytes_max) {
     history_close(&history);
-    assert_true(history_open(&history, &header));
+    history_open(&history, &header);
     history.bytes_max = bytes_max;
     for (size_t i = 0; i < MANY; i++)
         history_add(&history, nth(i));

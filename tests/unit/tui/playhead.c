@@ -92,7 +92,7 @@ static void record(const char *events) {
                                     .cluster.policy = QUORUM_ACTIVE };
     elect_set_ring(&header.cluster, header.ring, 3);
     header.cluster.timers = timers_derive(3, QUORUM_ACTIVE, &expected);
-    assert_true(playhead_open(&playhead, &header, true));
+    playhead_open(&playhead, &header, true);
     FOR_EACH (start, "0 A start", "0 B start", "0 C start")
         put_event(start);
     for (; *events != '\0'; events += strspn(events, ", ")) {

@@ -29,7 +29,7 @@ struct shown_line {
 
 struct shown_lines {
     struct log_quotes quotes;     /* owns all strings except the advice */
-    struct line_matcher *matcher; /* owns the advice; NULL if out of memory or unused */
+    struct line_matcher *matcher; /* owns the advice; NULL if unused */
     int count;
     struct shown_line line[NODES_MAX * (1 + LAST_LINES_MAX) + QUOTES_SHOWN_MAX];
 };

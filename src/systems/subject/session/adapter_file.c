@@ -284,14 +284,15 @@ static bool read_output(struct process *process, struct buffer *out, struct text
         const char *line;
         size_t length;
         status = process_read_line(process, &line, &length);
-        if (status == PROCESS_LINE)
-            process->is_out_of_memory |=
-                !buffer_add(out, "\n", 1) || !buffer_add(out, line, length);
+        if (status == PROCESS_LINE) {
+            buffer_add(out, "\n", 1);
+            buffer_add(out, line, length);
+        }
         if (status == PROCESS_NO_DATA)
             (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
     }
 
-    process->is_out_of_memory |= !buffer_add(out, "\n", sizeof "\n");
+    buffer_add(out, "\n", sizeof "\n");
     if (status == PROCESS_LINE_TOO_LONG)
         text_appendf(reason, "it printed a line of more than %d bytes", PROGRAM_LINE_BYTES);
     else if (buffer_bytes(out) >= VERB_OUTPUT_BYTES_MAX && status != PROCESS_EXITED)
@@ -302,23 +303,18 @@ static bool read_output(struct process *process, struct buffer *out, struct text
 }
 
 /* Waits for a started verb.  On success, caches its output under `key`. */
-static enum err await_verb(struct process *process, const char *key, struct verb_result *out,
-                           struct err_info *info) {
+static void await_verb(struct process *process, const char *key, struct verb_result *out) {
     struct text reason = text_init(out->reason, sizeof out->reason);
     struct buffer output = {};
     const bool has_ended = read_output(process, &output, &reason);
     out->status = process_shell_status(process->wait_status);
 
-    if (has_ended && out->status != 0) {
+    if (has_ended && out->status != 0)
         process_append_error_line(process, &reason);
-    } else if (has_ended && !process->is_out_of_memory) {
+    else if (has_ended)
         out->lines = text_cache_append(key, output.data, buffer_bytes(&output));
-        process->is_out_of_memory = out->lines == NULL;
-    }
 
     free(output.data);
-    return process->is_out_of_memory ? err_describe(info, ERR_NO_MEMORY, "out of memory")
-                                     : ERR_NONE;
 }
 
 /* Appends a shell command that exports the verb's environment variables, except PATH. */
@@ -372,7 +368,7 @@ static enum err run_verb(const struct adapter_file *file, const char *verb,
         waiting_begin(text_temp("the adapter's reply to `%s`", verb), VERB_TIMEOUT_NS / 1000);
     err = process_start_with_env(&process, &programs_launcher, command.data, variables, info);
     if (err == ERR_NONE)
-        err = await_verb(&process, command.data, out, info);
+        await_verb(&process, command.data, out);
     waiting_end(&waiting);
     process_close(&process);
     return err;
@@ -412,31 +408,27 @@ enum err adapter_file_run_builtin_verb(const struct builtin *builtin, const char
 /* ---- metadata ---- */
 
 /* Sets file->metadata from a text in which every line follows a newline. */
-static enum err set_metadata(struct adapter_file *file, const char *text, struct err_info *info) {
+static void set_metadata(struct adapter_file *file, const char *text) {
     struct buffer lines = {};
-    bool has_memory = true;
     for (const char *at = text; (at = strstr(at, "\n# ")) != NULL;) {
         at++;
-        has_memory &= buffer_add(&lines, at, strcspn(at, "\r\n")) && buffer_add(&lines, "", 1);
+        buffer_add(&lines, at, strcspn(at, "\r\n"));
+        buffer_add(&lines, "", 1);
     }
 
-    const char *metadata = has_memory && buffer_add(&lines, "", 1)
-                               ? text_cache_append(text, lines.data, buffer_bytes(&lines))
-                               : NULL;
+    buffer_add(&lines, "", 1);
+    file->metadata = text_cache_append(text, lines.data, buffer_bytes(&lines));
     free(lines.data);
-    if (metadata == NULL)
-        return err_describe(info, ERR_NO_MEMORY, "out of memory");
-
-    file->metadata = metadata;
-    return ERR_NONE;
 }
 
 static enum err load_class(struct adapter_file *file, struct err_info *info) {
     const char *lines = "";
     enum err err = run_class_verb(file, "describe", &lines, info);
-    if (err == ERR_NONE)
-        err = set_metadata(file, lines, info);
-    if (err == ERR_NONE && adapter_file_value(file, "system")[0] == '\0')
+    if (err != ERR_NONE)
+        return err;
+
+    set_metadata(file, lines);
+    if (adapter_file_value(file, "system")[0] == '\0')
         return err_describe(info, ERR_USAGE,
                             "%s describes no system: its class needs a `title`, and the file must "
                             "end with a call such as main(Mine)",
@@ -453,7 +445,8 @@ static enum err load_script(struct adapter_file *file, struct err_info *info) {
     if (error != 0)
         return err_describe(info, ERR_READ, "cannot read %s: %s", text_excerpt(file->path, 200),
                             strerror(error));
-    return set_metadata(file, text, info);
+    set_metadata(file, text);
+    return ERR_NONE;
 }
 
 static enum err register_secrets(const struct adapter_file *file, struct err_info *info) {

@@ -18,6 +18,7 @@
 #include "runtime/io/builtin.h"
 #include "runtime/program/redact.h"
 #include "runtime/session/programs.h"
+#include "runtime/threads/memory.h"
 #include "systems/subject/session/text_cache.h"
 #include "systems/subject/trace/configuration.h"
 
@@ -57,15 +58,15 @@ static enum err read_once(const char *path, const char **out, struct err_info *i
     if (*out != NULL)
         return ERR_NONE;
 
-    char *text = calloc(CONFIG_BYTES_MAX + 1, 1);
-    const char *problem = text != NULL ? read_text(path, text) : NULL;
-    if (text != NULL && problem == NULL)
+    char *text = xcalloc(CONFIG_BYTES_MAX + 1, 1);
+    const char *problem = read_text(path, text);
+    if (problem == NULL)
         *out = text_cache_append(key, text, strlen(text) + 1);
     free(text);
 
     if (problem != NULL)
         return err_describe(info, ERR_USAGE, "--config %s: %s", text_excerpt(path, 200), problem);
-    return *out != NULL ? ERR_NONE : err_describe(info, ERR_NO_MEMORY, "out of memory");
+    return ERR_NONE;
 }
 
 /* Each copy has a directory of its own, since two files may have the same name. */
@@ -134,16 +135,13 @@ enum err config_files_hash(const char *paths, const char *home, struct buffer *o
         if (err != ERR_NONE)
             return err;
 
-        char *masked = strdup(contents);
-        if (masked == NULL)
-            return err_describe(info, ERR_NO_MEMORY, "out of memory");
+        char *masked = xstrdup(contents);
 
         redact_in_place(masked, strlen(masked));
         const struct short_text hash = short_format("\t%016" PRIx64, hash_string(masked));
         free(masked);
-        if (!buffer_add(out, argument, strcspn(argument, "\n")) ||
-            !buffer_add_line(out, hash.data, strlen(hash.data)))
-            return err_describe(info, ERR_NO_MEMORY, "out of memory");
+        buffer_add(out, argument, strcspn(argument, "\n"));
+        buffer_add_line(out, hash.data, strlen(hash.data));
     }
 
     return ERR_NONE;

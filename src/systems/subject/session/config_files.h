@@ -11,12 +11,12 @@
  *
  * A node may not be allowed to read the original.  Each file is read only once, so all runs of a
  * campaign get the same contents.  Returns ERR_USAGE if a path is not a readable text file, or if
- * there are too many.  Other errors are ERR_WRITE and ERR_NO_MEMORY.
+ * there are too many.  The other error is ERR_WRITE.
  */
 enum err config_files_copy(const char *paths, const char *home, char out[CONFIG_FILES_BYTES],
                            struct err_info *info);
 
 /* Appends a line "ARGUMENT\tHASH" to *out for each line of `paths`.  The hash is of the contents
- * that the nodes get, with the known secrets masked.  Errors: ERR_USAGE, ERR_NO_MEMORY. */
+ * that the nodes get, with the known secrets masked.  Errors: ERR_USAGE. */
 enum err config_files_hash(const char *paths, const char *home, struct buffer *out,
                            struct err_info *info);

@@ -604,13 +604,12 @@ enum err systems_list_config(const struct trace_header *header, struct config_li
     if (err != ERR_NONE)
         return err;
 
-    bool has_memory = true;
     const char *at = file.metadata;
     for (const char *line; (line = adapter_file_next_value(&at, "file-setting")) != NULL;)
-        has_memory &= buffer_add_line(&out->settings, line, strlen(line));
-    return has_memory && buffer_add(&out->settings, "", 1) && buffer_add(&out->hashes, "", 1)
-               ? ERR_NONE
-               : err_describe(info, ERR_NO_MEMORY, "out of memory");
+        buffer_add_line(&out->settings, line, strlen(line));
+    buffer_add(&out->settings, "", 1);
+    buffer_add(&out->hashes, "", 1);
+    return ERR_NONE;
 }
 
 void config_listing_free(struct config_listing *self) {

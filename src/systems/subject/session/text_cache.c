@@ -7,6 +7,7 @@
 
 #include "core/base/require.h"
 #include "core/base/text.h"
+#include "runtime/threads/memory.h"
 
 struct cached_text {
     struct cached_text *next;
@@ -26,9 +27,7 @@ static const char *find_locked(const char *key) {
 
 static const char *add_locked(const char *key, const char *text, size_t text_bytes) {
     const size_t key_bytes = strlen(key) + 1;
-    struct cached_text *entry = malloc(sizeof *entry + key_bytes + text_bytes);
-    if (entry == NULL)
-        return NULL;
+    struct cached_text *entry = xmalloc(sizeof *entry + key_bytes + text_bytes);
 
     memcpy(entry->key, key, key_bytes);
     entry->text = memcpy(entry->key + key_bytes, text, text_bytes);

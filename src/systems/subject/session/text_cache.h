@@ -6,5 +6,5 @@
 /* Returns the text cached under `key`, or NULL. */
 const char *text_cache_find(const char *key);
 /* Stores a copy of text[0, bytes), which ends with a NUL, unless `key` already exists.  Returns the
- * cached text, or NULL if out of memory. */
+ * cached text. */
 const char *text_cache_append(const char *key, const char *text, size_t bytes);

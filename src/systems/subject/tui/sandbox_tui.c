@@ -14,6 +14,7 @@
 #include "runtime/program/process.h"
 #include "runtime/session/control_socket.h"
 #include "runtime/session/programs.h"
+#include "runtime/threads/memory.h"
 #include "runtime/threads/sys.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/trace/operator_action.h"
@@ -143,9 +144,11 @@ static void *start_exec(uint8_t node, const char *command, struct err_info *info
     text_append_char(&line, ' ');
     text_append_posix_quoted(&line, command);
 
-    struct process *process = line.truncated ? NULL : calloc(1, sizeof *process);
-    err_info_set(info, "the command is too long, or there is not enough memory");
-    if (process != NULL && programs_open(info) == ERR_NONE &&
+    if (line.truncated)
+        return err_describe(info, NULL, "the command is too long");
+
+    struct process *process = xcalloc(1, sizeof *process);
+    if (programs_open(info) == ERR_NONE &&
         process_start(process, &programs_launcher, line.data, info) == ERR_NONE)
         return process;
 
