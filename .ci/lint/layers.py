@@ -64,6 +64,7 @@ LIBRARIES = {
     r"xxhash\.h": r"harness/model_checker/search\.c",
     r"archive(_entry)?\.h|zlib\.h": r"logs/read/stream\.c",
     r"pcre2\.h": r"(logs|systems)/.*",
+    r"seccomp\.h": r"systems/node/syscall_filter\.h",
     r"pthread\.h": r"(runtime|harness|systems|cli|web)/.*",
     r"getopt\.h": r"cli/.*",
 }

@@ -12,6 +12,7 @@
 #include "runtime/threads/sys.h"
 #include "systems/clock/tracee.h"
 #include "systems/clock/vdso.h"
+#include "systems/node/syscall_filter.h"
 
 #if CAN_TRACE
 #include <errno.h>
@@ -26,10 +27,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <linux/audit.h>
-#include <linux/filter.h>
 #include <linux/futex.h>
-#include <linux/seccomp.h>
 
 #define NS_PER_SECOND INT64_C(1000000000)
 #define FAR_FUTURE_S INT64_C(7000000000) /* a later deadline means "never", in any time */
@@ -91,79 +89,37 @@ static const struct timed_call {
 /* The filter passes FIRST_CALL_ID plus the index in timed_calls to the tracer.  A program's own
  * filter may pass other values. */
 enum { FIRST_CALL_ID = 0x7200 };
-enum { CALL_INSTRUCTIONS_MAX = 20 };
 
-struct filter {
-    unsigned short length;
-    struct sock_filter code[CALL_INSTRUCTIONS_MAX * (COUNT_OF(timed_calls) + 1)];
-};
-
-static void emit(struct filter *self, uint16_t operation, uint32_t operand) {
-    self->code[self->length++] = (struct sock_filter){ operation, 0, 0, operand };
-}
-
-/* Loads one half of an argument: 0 is the lower one. */
-static void emit_load(struct filter *self, int argument, int half) {
-    emit(self, BPF_LD | BPF_W | BPF_ABS,
-         (uint32_t)offsetof(struct seccomp_data, args) + (uint32_t)(8 * argument + 4 * half));
-}
-
-/* Emits a comparison whose result must be `expected`.  emit_call_filter() fills in the jump for the
- * other case. */
-static void emit_test(struct filter *self, uint16_t comparison, uint32_t operand, bool expected) {
-    self->code[self->length++] =
-        (struct sock_filter){ BPF_JMP | BPF_K | comparison, !expected, expected, operand };
-}
-
-/* Emits the instructions that stop the call of this row, and otherwise fall through. */
-static void emit_call_filter(struct filter *self, uint32_t index) {
+/* Adds the rule that stops the call of a row.  `clock` is ignored if the call has no such argument.
+ * The flags and the clock are an int, so the upper half of their register is masked. */
+static void add_rule(struct syscall_filter *filter, uint32_t index, uint32_t clock) {
     const struct timed_call *call = &timed_calls[index];
-    const int first = self->length;
-    emit(self, BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, arch));
-    emit_test(self, BPF_JEQ, AUDIT_ARCH_X86_64, true);
-    emit(self, BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr));
-    emit_test(self, BPF_JEQ, (uint32_t)call->number, true);
-
-    if (call->flags_argument != NONE) {
-        emit_load(self, call->flags_argument, 0);
-        emit(self, BPF_ALU | BPF_AND | BPF_K, call->mask);
-        emit_test(self, BPF_JEQ, call->bits, true);
-    }
-
-    if (call->clock_argument != NONE) {
-        emit_load(self, call->clock_argument, 0);
-        emit_test(self, BPF_JGT, WALL_CLOCK_LAST, false);
-        emit(self, BPF_MISC | BPF_TAX, 0);
-        emit(self, BPF_LD | BPF_IMM, WALL_CLOCKS);
-        emit(self, BPF_ALU | BPF_RSH | BPF_X, 0);
-        emit_test(self, BPF_JSET, 1, true);
-    }
-
+    struct scmp_arg_cmp tests[3];
+    unsigned count = 0;
+    if (call->flags_argument != NONE)
+        tests[count++] = (struct scmp_arg_cmp){ (unsigned)call->flags_argument, SCMP_CMP_MASKED_EQ,
+                                                call->mask, call->bits };
+    if (call->clock_argument != NONE)
+        tests[count++] = (struct scmp_arg_cmp){ (unsigned)call->clock_argument, SCMP_CMP_MASKED_EQ,
+                                                UINT32_MAX, clock };
     /* Most waits have no deadline, and need not be slowed down. */
-    if (call->kind == WAITS) {
-        emit_load(self, call->time_argument, 0);
-        emit(self, BPF_MISC | BPF_TAX, 0);
-        emit_load(self, call->time_argument, 1);
-        emit(self, BPF_ALU | BPF_OR | BPF_X, 0);
-        emit_test(self, BPF_JEQ, 0, false);
-    }
+    if (call->kind == WAITS)
+        tests[count++] = (struct scmp_arg_cmp){ (unsigned)call->time_argument, SCMP_CMP_NE, 0, 0 };
 
-    emit(self, BPF_RET | BPF_K, SECCOMP_RET_TRACE | (FIRST_CALL_ID + index));
-    for (int i = first; i < self->length; i++) {
-        const uint8_t to_end = (uint8_t)(self->length - i - 1);
-        self->code[i].jt = self->code[i].jt != 0 ? to_end : 0;
-        self->code[i].jf = self->code[i].jf != 0 ? to_end : 0;
-    }
+    syscall_filter_add(filter, SCMP_ACT_TRACE(FIRST_CALL_ID + index), call->number, tests, count);
 }
 
 bool clock_calls_intercept(void) {
-    struct filter filter = {};
-    for (uint32_t index = 0; index < COUNT_OF(timed_calls); index++)
-        emit_call_filter(&filter, index);
-    emit(&filter, BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
+    struct syscall_filter filter = {};
+    for (uint32_t index = 0; index < COUNT_OF(timed_calls); index++) {
+        const uint32_t last = timed_calls[index].clock_argument != NONE ? WALL_CLOCK_LAST : 0;
+        for (uint32_t clock = 0; clock <= last; clock++) {
+            if ((WALL_CLOCKS >> clock & 1) != 0)
+                add_rule(&filter, index, clock);
+        }
+    }
 
-    const struct sock_fprog program = { filter.length, filter.code };
-    return syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, 0, &program) == 0;
+    return syscall_filter_install(&filter, 0, 0) == 0;
 }
 
 /* ---- times ------------------------------------------------------------------------------ */

@@ -14,12 +14,12 @@
 #include "systems/disk/operations.h"
 #include "systems/node/sandbox_io.h"
 #include "systems/node/member.h"
+#include "systems/node/syscall_filter.h"
 #include "systems/subject/trace/impact.h"
 
 #ifdef __linux__
 #include <errno.h>
 #include <fcntl.h>
-#include <linux/filter.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -48,30 +48,18 @@ static const int intercepted_syscalls[] = {
 enum { SYSCALL_COUNT = COUNT_OF(intercepted_syscalls) };
 
 int disk_intercept(void) {
-    struct sock_filter code[1 + FULL_DISK_FILTER_MAX + SYSCALL_COUNT + 2] = {
-        BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
-    };
-    size_t count = 1 + full_disk_filter(code + 1);
-
-    /* On a match, each comparison jumps to the last instruction, which notifies the listener. */
+    struct syscall_filter filter = {};
+    full_disk_add_rules(&filter);
     for (int i = 0; i < SYSCALL_COUNT; i++)
-        code[count++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K,
-                                                     intercepted_syscalls[i], SYSCALL_COUNT - i, 0);
-    code[count++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
-    code[count++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
-
-    const struct sock_fprog program = { (unsigned short)count, code };
-    const unsigned flags = SECCOMP_FILTER_FLAG_NEW_LISTENER;
-    long fd = syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags | WAIT_KILLABLE, &program);
+        syscall_filter_add(&filter, SCMP_ACT_NOTIFY, intercepted_syscalls[i], NULL, 0);
 
     /* TSYNC_ESRCH has no effect here, but is rejected by kernels that cannot continue a call. */
-    if (fd < 0)
-        fd = syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags | SECCOMP_FILTER_FLAG_TSYNC_ESRCH,
-                     &program);
+    const int fd = syscall_filter_install(
+        &filter, SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_TSYNC_ESRCH, WAIT_KILLABLE);
     if (fd >= 0)
-        (void)ioctl((int)fd, SET_FLAGS, SYNC_WAKE_UP);
+        (void)ioctl(fd, SET_FLAGS, SYNC_WAKE_UP);
 
-    return (int)fd;
+    return fd;
 }
 
 enum { CONTINUE_CALL = -1 };

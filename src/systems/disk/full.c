@@ -83,34 +83,19 @@ struct intercepted_call {
 
 /* ---- the filter ---- */
 
-size_t full_disk_filter(struct sock_filter code[static FULL_DISK_FILTER_MAX]) {
-    enum { LOW_HALF = __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__ ? 4 : 0, OPEN_CALLS = 2 };
-    static_assert(2 * COUNT_OF(syscalls) + 3 * (size_t)OPEN_CALLS <= FULL_DISK_FILTER_MAX,
-                  "the filter fits");
-    const struct sock_filter notify = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
-    size_t count = 0;
-
+void full_disk_add_rules(struct syscall_filter *filter) {
     for (const struct disk_syscall *entry = syscalls; entry < syscalls + COUNT_OF(syscalls);
          entry++) {
-        const bool opens = entry->action == OPENS;
-        code[count++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, entry->number, 0,
-                                                     opens ? 4 : 1);
-        if (!opens) {
-            code[count++] = notify;
-            continue;
-        }
-
         /* Most files are opened only to be read, and that must stay fast. */
-        const size_t flags = offsetof(struct seccomp_data, args) +
-                             sizeof(uint64_t) * (entry->detail - 1u) + LOW_HALF;
-        code[count++] = (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, (uint32_t)flags);
-        code[count++] =
-            (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, O_CREAT | OPEN_UNNAMED, 0, 1);
-        code[count++] = notify;
-        code[count++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
+        static const uint64_t creating_flags[] = { O_CREAT, OPEN_UNNAMED };
+        for (size_t i = 0; entry->action == OPENS && i < COUNT_OF(creating_flags); i++) {
+            const struct scmp_arg_cmp has_flag = { entry->detail - 1u, SCMP_CMP_MASKED_EQ,
+                                                   creating_flags[i], creating_flags[i] };
+            syscall_filter_add(filter, SCMP_ACT_NOTIFY, entry->number, &has_flag, 1);
+        }
+        if (entry->action != OPENS)
+            syscall_filter_add(filter, SCMP_ACT_NOTIFY, entry->number, NULL, 0);
     }
-
-    return count;
 }
 
 /* ---- inspecting the caller ---- */

@@ -8,10 +8,10 @@
 #pragma once
 
 #ifdef __linux__
-#include <linux/filter.h>
 #include <linux/seccomp.h>
-#include <stddef.h>
 #include <stdint.h>
+
+#include "systems/node/syscall_filter.h"
 
 enum full_disk_decision {
     FULL_DISK_CONTINUE,      /* let the kernel execute the call */
@@ -20,12 +20,8 @@ enum full_disk_decision {
     FULL_DISK_ACCESS_DENIED, /* the caller cannot be inspected */
 };
 
-enum { FULL_DISK_FILTER_MAX = 64 };
-
-/* Writes the part of a seccomp filter that intercepts every call that a full disk may affect, and
- * returns its number of instructions.  That code expects the call's number in the accumulator, and
- * leaves it there. */
-size_t full_disk_filter(struct sock_filter code[static FULL_DISK_FILTER_MAX]);
+/* Adds rules that notify the listener of every call that a full disk may affect. */
+void full_disk_add_rules(struct syscall_filter *filter);
 /* Decides the outcome of `call`, in which the calling thread is blocked.  `dir` is the disk's
  * directory, from realpath().  A file is on the disk only if its path within `dir` contains the
  * string `volume`, so "" matches all files.  /proc must belong to this PID namespace. */
