@@ -8,6 +8,7 @@
 #include <sys/statvfs.h>
 
 #include "core/base/text.h"
+#include "runtime/threads/cgroup.h"
 #include "runtime/threads/cpu_meter.h"
 #include "runtime/threads/sys.h"
 
@@ -55,7 +56,8 @@ static void limit_memory(struct machine *self, const char *group, struct memory_
         self->oom_kills = read_number(group, files.kills, "oom_kill ");
 }
 
-static void read_cgroup(struct machine *self, const char *group) {
+static void read_cgroup(void *context, const char *group) {
+    struct machine *self = context;
     limit_cores(self, read_number(group, "cpu.max", ""), read_number(group, "cpu.max", " "));
     limit_cores(self, read_number(group, "cpu.cfs_quota_us", ""),
                 read_number(group, "cpu.cfs_period_us", ""));
@@ -65,23 +67,6 @@ static void read_cgroup(struct machine *self, const char *group) {
     limit_memory(self, group,
                  (struct memory_files){ "memory.limit_in_bytes", "memory.usage_in_bytes",
                                         "memory.oom_control", "total_" });
-}
-
-/* Reads the cgroup that follows `key` in `list` (/proc/self/cgroup), and its ancestors up to
- * `root`. */
-static void read_cgroup_hierarchy(struct machine *self, const char *list, const char *key,
-                                  const char *root) {
-    const char *group = strstr(list, key);
-    if (group == NULL)
-        return;
-
-    group += strlen(key);
-    for (int length = (int)strcspn(group, "\n"); length >= 0; length--) {
-        char dir[PATH_MAX];
-        if ((group[length] == '/' || (group[length] == '\n' && length > 1)) &&
-            text_format_exact(dir, sizeof dir, "%s%.*s", root, length, group))
-            read_cgroup(self, dir);
-    }
 }
 
 int64_t machine_free_disk_bytes(const char *dir) {
@@ -100,13 +85,7 @@ struct machine machine_read(const char *dir) {
         .oom_kills = -1,
     };
     self.quota_cores = self.cores;
-
-    char list[FILE_BYTES];
-    (void)sys_read_file("/proc/self/cgroup", list, sizeof list);
-    read_cgroup_hierarchy(&self, list, "0::", "/sys/fs/cgroup");
-    read_cgroup_hierarchy(&self, list, ":cpu,cpuacct:", "/sys/fs/cgroup/cpu");
-    read_cgroup_hierarchy(&self, list, ":cpu:", "/sys/fs/cgroup/cpu");
-    read_cgroup_hierarchy(&self, list, ":memory:", "/sys/fs/cgroup/memory");
+    cgroup_walk(read_cgroup, &self);
     return self;
 }
 

@@ -26,6 +26,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "runtime/threads/buffer.h"
+#include "runtime/threads/cgroup.h"
 #include "runtime/threads/sys.h"
 #include "runtime/threads/thread_files.h"
 
@@ -135,26 +136,14 @@ static int64_t read_throttled_ns(const char *path) {
     return number_after(stat, "throttled_time ") + 1000 * number_after(stat, "throttled_usec ");
 }
 
-/* Looks for a CPU quota in the cgroup that follows `key` in `list` (/proc/self/cgroup), and in its
- * ancestors up to `root`.  A container sees only some of them. */
-static void find_quota(struct cpu_meter *self, const char *list, const char *key,
-                       const char *root) {
-    const char *group = strstr(list, key);
-    if (group == NULL || self->cgroup_stat_path[0] != '\0')
-        return;
-
-    group += strlen(key);
-    for (int length = (int)strcspn(group, "\n"); length >= 0; length--) {
-        char path[sizeof self->cgroup_stat_path], stat[1024];
-        if (group[length] != '/' && group[length] != '\n')
-            continue;
-
-        if (text_format_exact(path, sizeof path, "%s%.*s/cpu.stat", root, length, group) &&
-            sys_read_file(path, stat, sizeof stat) && number_after(stat, "nr_periods ") > 0) {
-            memcpy(self->cgroup_stat_path, path, sizeof path);
-            return;
-        }
-    }
+/* Remembers the first cgroup that has a CPU quota. */
+static void find_quota(void *context, const char *group) {
+    struct cpu_meter *self = context;
+    char path[sizeof self->cgroup_stat_path], stat[1024];
+    if (self->cgroup_stat_path[0] == '\0' &&
+        text_format_exact(path, sizeof path, "%s/cpu.stat", group) &&
+        sys_read_file(path, stat, sizeof stat) && number_after(stat, "nr_periods ") > 0)
+        memcpy(self->cgroup_stat_path, path, sizeof path);
 }
 
 /* ---- threads and processes ---- */
@@ -423,7 +412,7 @@ struct cpu_totals cpu_meter_read_cores(void) {
 }
 
 void cpu_meter_open_process(struct cpu_meter *self, long process) {
-    char text[2048];
+    char text[128];
     *self = (struct cpu_meter){ .root_pid = process, .was_contended = true };
 
     /* Without scheduler statistics, the file is missing or holds zeroes. */
@@ -433,10 +422,7 @@ void cpu_meter_open_process(struct cpu_meter *self, long process) {
     if (!self->has_schedstat)
         return;
 
-    (void)sys_read_file("/proc/self/cgroup", text, sizeof text);
-    find_quota(self, text, ":cpu,cpuacct:", "/sys/fs/cgroup/cpu");
-    find_quota(self, text, ":cpu:", "/sys/fs/cgroup/cpu");
-    find_quota(self, text, "0::", "/sys/fs/cgroup");
+    cgroup_walk(find_quota, self);
     self->totals = read_all(self).totals;
 }
 

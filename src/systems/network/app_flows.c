@@ -2,11 +2,9 @@
  * until the client closes it. */
 #include "systems/network/app_flows.h"
 
-#include <net/ethernet.h>
-#include <netinet/in.h>
-
 #include "core/base/time.h"
 #include "systems/network/connections.h"
+#include "systems/network/frame_headers.h"
 #include "systems/node/sandbox.h"
 
 #define WINDOW_MIN_US (2 * US_PER_S)
@@ -14,7 +12,6 @@
 /* Maximum time from a proxy's accept() to its upstream connection. */
 #define PROXY_DELAY_US (2 * US_PER_S)
 enum { RECEIVER_AT = 5, SENDER_AT = 11 }; /* the last byte of an address is the sandbox + 1 */
-enum { TYPE_AT = 12, PROTOCOL_AT = 23, ICMP_TYPE_AT = 34 }; /* in a frame without IP options */
 
 void app_flows_init(struct app_flows *self, const struct traffic_sampler *traffic,
                     struct node_set proxies, uint16_t proxy_port) {
@@ -69,12 +66,11 @@ static bool is_side_port(const struct app_flows *self, const struct tcp_endpoint
 }
 
 /* Returns true for a UDP datagram or an answer to a ping, addressed to the application alone. */
-static bool is_datagram_reply(struct payload frame) {
-    const uint64_t protocol = payload_read_number(frame, PROTOCOL_AT, 1);
-    return frame.data[RECEIVER_AT] == SANDBOX_APP + 1 && (frame.data[0] & 1) == 0 &&
-           payload_read_number(frame, TYPE_AT, 2) == ETHERTYPE_IP &&
-           (protocol == IPPROTO_UDP ||
-            (protocol == IPPROTO_ICMP && payload_read_number(frame, ICMP_TYPE_AT, 1) == 0));
+static bool is_datagram_reply(const uint8_t *frame, size_t length) {
+    const struct frame_headers headers = frame_headers_parse(frame, length);
+    return frame[RECEIVER_AT] == SANDBOX_APP + 1 && (frame[0] & 1) == 0 &&
+           (headers.protocol == PROTOCOL_UDP ||
+            (headers.protocol == PROTOCOL_ICMP && headers.icmp_type == 0));
 }
 
 /* A handshake, a reset and a TCP keepalive are not replies. */
@@ -95,7 +91,7 @@ void app_flows_observe(struct app_flows *self, uint8_t client, const uint8_t *fr
         length <= SENDER_AT)
         return;
     if (!segment_parse((uint8_t)(frame[SENDER_AT] - 1), frame, length, &segment)) {
-        self->reply_count += is_app && is_datagram_reply((struct payload){ frame, length });
+        self->reply_count += is_app && is_datagram_reply(frame, length);
         return;
     }
 

@@ -18,13 +18,6 @@
 #include "core/trace/command.h"
 #include "runtime/threads/memory.h"
 
-/* Sizes of headers without options, and offsets within them. */
-enum { ETHERNET_BYTES = 14, ETHERNET_SOURCE = 6, ETHERNET_TYPE = 12, TYPE_IPV4 = 0x0800 };
-enum { IP_BYTES = 20, IP_LENGTH = 2, IP_FRAGMENT = 6, IP_TIME_TO_LIVE = 8, IP_PROTOCOL = 9 };
-enum { IP_CHECKSUM = 10, IP_SOURCE = 12, IP_DESTINATION = 16, PROTOCOL_TCP = 6 };
-enum { TCP_BYTES = 20, TCP_DESTINATION = 2, TCP_SEQUENCE = 4, TCP_ACKNOWLEDGED = 8 };
-enum { TCP_HEADER_WORDS = 12, TCP_FLAGS = 13, TCP_CHECKSUM = 16 };
-
 /* A node's Ethernet address is these bytes and its number + 1. */
 static const uint8_t address_prefix[] = { 2, 0, 0, 0, 0 };
 
@@ -35,45 +28,32 @@ struct connection {
 
 /* ---- frames ---- */
 
-static uint32_t get_number(const uint8_t *at, int bytes) {
-    uint32_t number = 0;
-    for (int i = 0; i < bytes; i++)
-        number = number << 8 | at[i];
-    return number;
-}
-
 static void put_number(uint8_t *at, int bytes, uint32_t number) {
     for (int i = bytes - 1; i >= 0; i--, number >>= 8)
         at[i] = (uint8_t)number;
 }
 
 bool segment_parse(uint8_t from, const uint8_t *frame, size_t length, struct segment *out) {
-    if (length < ETHERNET_BYTES + IP_BYTES || get_number(frame + ETHERNET_TYPE, 2) != TYPE_IPV4)
+    const struct frame_headers headers = frame_headers_parse(frame, length);
+    if (headers.protocol != PROTOCOL_TCP || headers.is_later_fragment ||
+        headers.transport_bytes < TCP_BYTES)
         return false;
 
     const uint8_t to = (uint8_t)(frame[sizeof address_prefix] - 1);
     if (memcmp(frame, address_prefix, sizeof address_prefix) != 0 || to == from)
         return false;
 
-    const uint8_t *ip = frame + ETHERNET_BYTES;
-    const size_t ip_bytes = 4 * (size_t)(ip[0] & 0x0f);
-    const bool is_later_fragment = (get_number(ip + IP_FRAGMENT, 2) & 0x1fff) != 0;
-    if (ip[IP_PROTOCOL] != PROTOCOL_TCP || is_later_fragment ||
-        length < ETHERNET_BYTES + ip_bytes + TCP_BYTES)
-        return false;
-
-    const uint8_t *tcp = ip + ip_bytes;
     *out = (struct segment){
         .from = { .node = from,
-                  .address = get_number(ip + IP_SOURCE, 4),
-                  .port = (uint16_t)get_number(tcp, 2),
-                  .expected_sequence = get_number(tcp + TCP_ACKNOWLEDGED, 4) },
+                  .address = headers.source_address,
+                  .port = headers.source_port,
+                  .expected_sequence = headers.acknowledged },
         .to = { .node = to,
-                .address = get_number(ip + IP_DESTINATION, 4),
-                .port = (uint16_t)get_number(tcp + TCP_DESTINATION, 2) },
-        .sequence = get_number(tcp + TCP_SEQUENCE, 4),
-        .flags = tcp[TCP_FLAGS],
-        .has_data = length > ETHERNET_BYTES + ip_bytes + 4 * (size_t)(tcp[TCP_HEADER_WORDS] >> 4),
+                .address = headers.destination_address,
+                .port = headers.destination_port },
+        .sequence = headers.sequence,
+        .flags = headers.flags,
+        .has_data = headers.data_bytes > 0,
     };
     return true;
 }
@@ -86,7 +66,7 @@ static bool parse_segment_for_node(uint8_t from, const uint8_t *frame, size_t le
 /* Returns the Internet checksum of an even number of bytes, starting from the partial `sum`. */
 static uint32_t checksum(const uint8_t *data, size_t bytes, uint32_t sum) {
     for (size_t i = 0; i < bytes; i += 2)
-        sum += get_number(data + i, 2);
+        sum += (uint32_t)data[i] << 8 | data[i + 1];
     while (sum > UINT16_MAX)
         sum = (sum >> 16) + (sum & UINT16_MAX);
     return ~sum & UINT16_MAX;

@@ -7,8 +7,7 @@
 
 #include "core/base/node.h"
 #include "core/trace/command.h"
-
-enum { FLAG_FIN = 1, FLAG_SYN = 2, FLAG_RST = 4, FLAG_ACK = 16 };
+#include "systems/network/frame_headers.h"
 
 struct tcp_endpoint {
     uint8_t node; /* a node, SANDBOX_EXTERNAL or SANDBOX_APP */

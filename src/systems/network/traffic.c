@@ -1,7 +1,6 @@
 /* Classifies and samples the packets of real systems.
  *
- * Payloads are never inspected, and no verdict depends on the classification.  Reading past the end
- * of a `struct payload` gives 0 or an empty payload, so the functions below need no length checks.
+ * Payloads are never inspected, and no verdict depends on the classification.
  */
 #include "systems/network/traffic.h"
 
@@ -12,6 +11,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/trace/event.h"
+#include "systems/network/frame_headers.h"
 
 /* A token bucket. */
 struct rate {
@@ -28,23 +28,6 @@ struct packet {
     uint16_t port; /* the server's, or 0 */
     size_t bytes;  /* without the headers */
 };
-
-uint64_t payload_read_number(struct payload self, size_t offset, size_t bytes) {
-    uint64_t number = 0;
-    if (offset + bytes > self.length)
-        return 0;
-    for (size_t i = 0; i < bytes; i++)
-        number = number << 8 | self.data[offset + i];
-    return number;
-}
-
-struct payload payload_from(struct payload self, size_t offset) {
-    if (offset > self.length)
-        offset = self.length;
-    self.data += offset;
-    self.length -= offset;
-    return self;
-}
 
 bool traffic_init(struct traffic_sampler *self, const char *ports) {
     static const char letters[] =
@@ -93,13 +76,12 @@ static struct traffic_recent *cache_touch(struct traffic_recent *table, uint32_t
     return entry;
 }
 
-/* Fills in the port and label of a TCP or UDP packet; `segment` begins with its two ports.  The
- * server has the port that is listed, or else the lower one. */
-static void read_ports(const struct traffic_sampler *self, struct payload segment,
+/* Fills in the port and label of a TCP or UDP packet.  The server has the port that is listed, or
+ * else the lower one. */
+static void read_ports(const struct traffic_sampler *self, const struct frame_headers *headers,
                        struct packet *out) {
-    const uint64_t from = payload_read_number(segment, 0, 2),
-                   to = payload_read_number(segment, 2, 2);
-    out->port = (uint16_t)(from < to ? from : to);
+    const uint16_t from = headers->source_port, to = headers->destination_port;
+    out->port = from < to ? from : to;
 
     for (size_t i = 0; i < self->port_count; i++) {
         const struct traffic_port *port = &self->ports[i];
@@ -114,45 +96,36 @@ static void read_ports(const struct traffic_sampler *self, struct payload segmen
 /* Describes a TCP segment in *out.  The link tracks the next sequence number of each connection to
  * detect retransmissions.  Returns false for a bare acknowledgement. */
 static bool read_tcp(const struct traffic_sampler *self, struct traffic_link *link, int64_t now_us,
-                     struct payload segment, struct packet *out) {
-    enum { FIN = 1, SYN = 2, RST = 4, ACK = 16 };
-    /* A TCP header has the two ports at byte 0, the sequence number at 4, its own length in
-     * words of four bytes in the upper half of byte 12, and the flags at 13. */
-    const uint64_t flags = payload_read_number(segment, 13, 1);
-    const uint32_t sequence = (uint32_t)payload_read_number(segment, 4, 4);
-    const struct payload data =
-        payload_from(segment, (payload_read_number(segment, 12, 1) >> 4) * 4);
-    if (data.length == 0 && (flags & (FIN | SYN | RST)) == 0)
+                     const struct frame_headers *headers, struct packet *out) {
+    const uint8_t flags = headers->flags;
+    if (headers->data_bytes == 0 && (flags & (FLAG_FIN | FLAG_SYN | FLAG_RST)) == 0)
         return false;
 
     int64_t ago_us;
-    /* The two ports together are the key of the connection. */
-    uint32_t *next = &cache_touch(link->connections, (uint32_t)payload_read_number(segment, 0, 4),
-                                  now_us, &ago_us)
-                          ->value;
+    const uint32_t ports = (uint32_t)headers->source_port << 16 | headers->destination_port;
+    uint32_t *next = &cache_touch(link->connections, ports, now_us, &ago_us)->value;
     /* `behind` is the number of bytes seen before, unless the connection is unknown or restarts
      * (SYN).  Sequence numbers wrap around, so a difference of up to 2^31 counts as behind. */
-    const uint32_t behind = *next - sequence;
+    const uint32_t behind = *next - headers->sequence;
     const bool is_retransmission =
-        ago_us != TIME_NEVER && (flags & SYN) == 0 && behind <= INT32_MAX;
-    const struct payload fresh = payload_from(data, is_retransmission ? behind : 0);
-    if (!is_retransmission || fresh.length > 0)
-        *next = sequence + (uint32_t)data.length;
+        ago_us != TIME_NEVER && (flags & FLAG_SYN) == 0 && behind <= INT32_MAX;
+    const bool has_new_data = headers->data_bytes > (is_retransmission ? behind : 0);
+    if (!is_retransmission || has_new_data)
+        *next = headers->sequence + (uint32_t)headers->data_bytes;
 
-    read_ports(self, segment, out);
+    read_ports(self, headers, out);
     out->transport = "tcp";
-    out->bytes = data.length;
-    if (fresh.length > 0)
+    if (has_new_data)
         return true;
     /* No new data, so name the segment by its TCP role.  Without RST or FIN it must be a SYN, with
      * or without ACK. */
-    if (data.length > 0)
+    if (headers->data_bytes > 0)
         out->name = "retransmission";
-    else if ((flags & RST) != 0)
+    else if ((flags & FLAG_RST) != 0)
         out->name = "reset";
-    else if ((flags & FIN) != 0)
+    else if ((flags & FLAG_FIN) != 0)
         out->name = "close";
-    else if ((flags & ACK) != 0)
+    else if ((flags & FLAG_ACK) != 0)
         out->name = "accept";
     else
         out->name = "connect";
@@ -160,43 +133,31 @@ static bool read_tcp(const struct traffic_sampler *self, struct traffic_link *li
     return true;
 }
 
-/* Describes an Ethernet frame in *out; the offsets are those of the Ethernet, ARP and IPv4
- * headers.  Returns false if the frame is only to be counted. */
+/* Describes an Ethernet frame in *out.  Returns false if the frame is only to be counted. */
 static bool read_frame(const struct traffic_sampler *self, struct traffic_link *link,
-                       int64_t now_us, struct payload frame, struct packet *out) {
-    enum { IPV4 = 0x800, ARP = 0x806, ICMP = 1, TCP = 6, UDP = 17, VRRP = 112 };
-    /* The Ethernet header has 14 bytes and ends with the EtherType. */
-    struct payload ip = payload_from(frame, 14);
-    *out = (struct packet){ .transport = "ethernet", .bytes = ip.length };
-    if (payload_read_number(frame, 12, 2) == ARP) {
+                       int64_t now_us, const struct frame_headers *headers, struct packet *out) {
+    *out = (struct packet){ .transport = "ethernet", .bytes = headers->data_bytes };
+    if (headers->type == TYPE_ARP) {
         out->name = "ARP";
         return true;
     }
 
-    /* IPv4 has its header's length in words in byte 0, the total length at 2, the offset of a
-     * fragment at 6, and the protocol at 9.  Only a first fragment has a header to read. */
-    const bool later_fragment = (payload_read_number(ip, 6, 2) & 0x1fff) != 0;
-    if (payload_read_number(frame, 12, 2) != IPV4 || later_fragment)
-        return false;
-    if (payload_read_number(ip, 2, 2) < ip.length)
-        ip.length = payload_read_number(ip, 2, 2); /* padding */
-    const struct payload inner = payload_from(ip, (payload_read_number(ip, 0, 1) & 15) * 4);
-    *out = (struct packet){ .transport = "ip", .bytes = inner.length };
-    if (inner.length < 8) /* the header of UDP, ICMP or VRRP */
+    /* The headers of ICMP and VRRP are as long as that of UDP. */
+    if (headers->is_later_fragment || headers->transport_bytes < UDP_BYTES)
         return false;
 
-    switch (payload_read_number(ip, 9, 1)) {
-    case TCP:
-        return read_tcp(self, link, now_us, inner, out);
-    case UDP:
+    out->transport = "ip";
+    switch (headers->protocol) {
+    case PROTOCOL_TCP:
+        return read_tcp(self, link, now_us, headers, out);
+    case PROTOCOL_UDP:
         out->transport = "udp";
-        out->bytes = payload_from(inner, 8).length;
-        read_ports(self, inner, out);
+        read_ports(self, headers, out);
         break;
-    case VRRP:
+    case PROTOCOL_VRRP:
         out->name = "VRRP";
         break;
-    case ICMP:
+    case PROTOCOL_ICMP:
         out->name = "ICMP";
         break;
     default:
@@ -252,7 +213,8 @@ bool traffic_sample_packet(struct traffic_sampler *self, int64_t now_us, uint8_t
     struct packet packet;
     link->packets++;
     link->bytes += length;
-    if (!read_frame(self, link, now_us, (struct payload){ frame, length }, &packet))
+    const struct frame_headers headers = frame_headers_parse(frame, length);
+    if (!read_frame(self, link, now_us, &headers, &packet))
         return false;
 
     int64_t ago_us;

@@ -12,17 +12,6 @@
 #include "core/base/node.h"
 #include "core/trace/event.h"
 
-struct payload {
-    const uint8_t *data;
-    size_t length;
-};
-
-/* Returns the big-endian number of `bytes` bytes at `offset`, or 0 if that is out of bounds. */
-uint64_t payload_read_number(struct payload self, size_t offset, size_t bytes);
-
-/* Returns the bytes from `offset` on, or an empty payload if that is out of bounds. */
-struct payload payload_from(struct payload self, size_t offset);
-
 enum { TRAFFIC_PORTS_MAX = 64, TRAFFIC_RECENT_MAX = 24 };
 
 /* An entry of a small LRU cache. */
