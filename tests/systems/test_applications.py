@@ -355,7 +355,7 @@ def test_an_application_without_a_timeout_stays_on_the_old_primary(cli):
 
     assert run["summary"]["app_downtime_goes_on"]
     assert run["app"]["exits"] == 0
-    assert "your application did not recover, although the cluster was available for 10 s" in text
+    assert "your application did not recover, although the cluster was available for 10.0 s" in text
     assert re.search(r"still waiting on its connection to ., the old primary.\s+Set timeouts", text)
     assert "App downtime" in cli.read("report.html")
     assert "application down or degraded" in cli.read("report.html")

@@ -143,6 +143,17 @@ def test_a_name_stops_resolving_except_on_its_own_node(start):
         assert [cluster.address(host, "B") for host in ("A", "app")] == ["10.77.0.2"] * 2
 
 
+def test_a_long_nsswitch_conf_reaches_the_nodes_whole(cli):
+    cli.write("echo.py", ECHO)
+    cli.write("nsswitch.conf", "# comment\n" * 1000 + "hosts: dns\npasswd: files\n")
+    script = ("mount --bind nsswitch.conf /etc/nsswitch.conf && "
+              '"$0" with ./echo.py -- "$0" exec A -- grep -v comment /etc/nsswitch.conf')
+    done = subprocess.run(["unshare", "-rm", "sh", "-c", script, PROGRAM], env=ENVIRONMENT, cwd=cli.directory,
+                          capture_output=True, text=True)
+
+    assert done.stdout.splitlines()[:2] == ["hosts: files", "passwd: files"], done.stderr
+
+
 def test_a_node_returns_at_a_new_address_and_the_old_one_is_silent(start):
     with socket.create_server(("127.0.0.1", 0)) as free:
         port = free.getsockname()[1]

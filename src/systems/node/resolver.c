@@ -4,6 +4,8 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -11,7 +13,6 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/trace/node_names.h"
-#include "runtime/threads/sys.h"
 #include "systems/network/external_client.h"
 #include "systems/node/sandbox.h"
 #include "systems/subject/trace/app.h"
@@ -24,6 +25,10 @@
 #define NSSWITCH_NAME "nsswitch.conf"
 enum { FILE_BYTES = 8192 };
 
+static bool write_whole(int fd, const char *data, size_t bytes) {
+    return write(fd, data, bytes) == (ssize_t)bytes;
+}
+
 /* The file is mounted, so it cannot be replaced.  It is not truncated either, since a lookup would
  * then find it empty. */
 static bool overwrite(const char *path, const struct text *content) {
@@ -31,7 +36,7 @@ static bool overwrite(const char *path, const struct text *content) {
     if (fd < 0)
         return false;
 
-    const bool is_written = write(fd, content->data, content->length) == (ssize_t)content->length;
+    const bool is_written = write_whole(fd, content->data, content->length);
     return close(fd) == 0 && is_written;
 }
 
@@ -96,20 +101,26 @@ bool resolver_write(const struct resolver *self) {
 /* Keeps the machine's sources of users and groups.  Another source of hosts would turn "no such
  * host" into a temporary failure, or send the query to a daemon of the machine. */
 static bool write_nsswitch(const struct resolver *self) {
-    char machine[FILE_BYTES] = "", path[RESOLVER_PATH_BYTES];
-    struct text lines = text_local(FILE_BYTES + 32);
-    (void)sys_read_file("/etc/" NSSWITCH_NAME, machine, sizeof machine);
+    static const char hosts[] = "hosts: files\n";
+    char path[RESOLVER_PATH_BYTES], *line = NULL;
+    ENSURE(text_format_exact(path, sizeof path, "%s/" NSSWITCH_NAME, self->dir));
+    const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
+    if (fd < 0)
+        return false;
 
-    text_append(&lines, "hosts: files\n");
-    for (const char *at = machine, *end = at + strlen(at); at < end;) {
-        size_t length;
-        const char *line = text_next_line(&at, end, &length);
+    bool is_written = write_whole(fd, hosts, strlen(hosts));
+    FILE *machine = fopen("/etc/" NSSWITCH_NAME, "re");
+    for (size_t bytes = 0; machine != NULL && getline(&line, &bytes, machine) > 0;) {
         if (!text_starts_with(line + strspn(line, " \t"), "hosts"))
-            text_appendf(&lines, "%.*s\n", (int)length, line);
+            is_written &= write_whole(fd, line, strlen(line));
     }
 
-    ENSURE(text_format_exact(path, sizeof path, "%s/" NSSWITCH_NAME, self->dir));
-    return overwrite(path, &lines);
+    free(line);
+    if (machine != NULL) {
+        is_written &= feof(machine) != 0;
+        (void)fclose(machine);
+    }
+    return close(fd) == 0 && is_written;
 }
 
 bool resolver_open(struct resolver *self, const char *dir) {

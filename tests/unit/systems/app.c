@@ -25,6 +25,7 @@ struct load {
     bool has_worker;   /* a second process reports every fifth success */
     int second_ms;     /* if set, a second --works pattern matches at this interval */
     int reply_ms;      /* if set, the nodes reply only at this interval */
+    bool retries_a;    /* it keeps connecting to A */
     const char *error; /* printed twice a second */
 };
 
@@ -143,6 +144,7 @@ static void step(struct load load) {
     struct event event = app_event(SYSTEM_EVENT_APP_STATUS, NODE_NONE);
     text_copy(app_status(&event)->error, APP_LINE_BYTES, load.error != NULL ? load.error : "");
     text_copy(app_status(&event)->oldest_job, WORK_JOB_BYTES, job_history_oldest_open(&history));
+    app_status(&event)->connections.connecting = load.retries_a ? set_of(A) : SET_EMPTY;
     monitor_handle_event(&monitor, &event);
     if (app_status(&event)->error[0] == '\0')
         return;
@@ -264,7 +266,7 @@ TEST(the_application_has_two_minutes_in_which_the_cluster_serves) {
 
     assert_int_equal(finish(stopped), EXIT_VIOLATED);
     assert_reason(
-        "although the cluster was available for 120 s: it was not served for at least 31");
+        "although the cluster was available for 120.0 s: it was not served for at least 31");
 }
 
 TEST(load_exempts_the_silence_of_the_application_but_not_its_errors) {
@@ -283,6 +285,21 @@ TEST(an_outage_of_the_cluster_is_not_blamed_on_the_application) {
     start_leader(A);
     assert_int_equal(finish(fast), EXIT_VIOLATED);
     assert_non_null(strstr(report(), "The cluster itself was unavailable for 10."));
+}
+
+TEST(a_late_leader_name_is_only_a_possible_cause_and_only_at_the_old_leader) {
+    for (int retries = 0; retries <= 1; retries++) {
+        prepare(3000);
+        system_setup(&header)->leader_name_delay_us = MS(10000);
+        text_copy(system_setup(&header)->advice[ADVICE_APP_OLD_PRIMARY], ADAPTER_ADVICE_BYTES,
+                  "Ask again.");
+        start(fast);
+        fail_over();
+        run_for((struct load){ .retries_a = retries }, 10000);
+        assert_int_equal(finish(fast), EXIT_VIOLATED);
+        assert_int_equal(strstr(report(), "leader-name-delay") != NULL, retries);
+        assert_int_equal(strstr(report(), "Ask again.") != NULL, retries);
+    }
 }
 
 TEST(a_pause_of_the_cluster_does_not_end_the_wait_for_the_application) {

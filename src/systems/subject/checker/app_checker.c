@@ -23,10 +23,6 @@ static const struct app *app_of(const struct monitor *monitor) {
     return &system_state(&monitor->state)->app;
 }
 
-static struct short_text format_limit(int64_t limit_us) {
-    return short_format("%s s", short_decimal(limit_us, US_PER_S).data);
-}
-
 void app_checker_handle_event(struct monitor *monitor, const struct event *event,
                               enum property property) {
     const struct app *app = app_of(monitor);
@@ -38,14 +34,14 @@ void app_checker_handle_event(struct monitor *monitor, const struct event *event
         checker->reported_long_outage < app->outage_count) {
         checker->reported_long_outage = app->outage_count;
         violations_add_overdue(&monitor->found, app->last.from_us + max_us, property,
-                               "it did not recover within %s", format_limit(max_us).data);
+                               "it did not recover within %s", summary_time(max_us).data);
     }
 
     if (app->last.is_overdue && checker->reported_overdue_outage < app->outage_count) {
         checker->reported_overdue_outage = app->outage_count;
         violations_add(&monitor->found, property,
                        "it did not recover, although the cluster was available for %s",
-                       format_limit(app->recovery_limit_us).data);
+                       summary_time(app->recovery_limit_us).data);
     }
 }
 
@@ -211,6 +207,6 @@ void app_checker_describe(const struct app_summary *summary, struct text *out) {
     else
         text_appendf(
             out, "your application did not recover, although the cluster was available for %s: ",
-            format_limit(summary->missed_limit_us).data);
+            summary_time(summary->missed_limit_us).data);
     app_checker_describe_symptom(summary, out);
 }

@@ -84,16 +84,18 @@ static void describe_outage(const struct app *app, const struct finished_run *ru
     append_reason(app, run->header, out);
     text_append_char(out, '\n');
 
-    /* The delay of the name may be all that held the application back. */
+    /* We cannot see which names it looks up, but a late name can only keep it at the old leader. */
+    const struct app_connection_history *connections = &app->worst.evidence.connections;
+    const enum connection_symptom symptom = app_connections_main_symptom(connections);
     const int64_t delay_us = system_setup(run->header)->leader_name_delay_us;
-    if (delay_us > LIMIT_ZERO_US && !is_worst_outage_ongoing(app)) {
-        text_appendf(out, "$LEADER_HOST followed each new leader after %s (leader-name-delay).\n",
+    if (delay_us > LIMIT_ZERO_US && !is_worst_outage_ongoing(app) && symptom != CONNECTION_NONE &&
+        connections->finding[symptom].is_old_primary)
+        text_appendf(out,
+                     "It may use $LEADER_HOST, which followed each new leader after %s "
+                     "(leader-name-delay).\n",
                      summary_time(delay_us).data);
-        if (app->worst.lag_us < delay_us + NOTABLE_US + app->baseline.all.longest_gap_us)
-            return;
-    }
 
-    app_advice_append(&app->worst.evidence.connections, run->header, advice);
+    app_advice_append(connections, run->header, advice);
 }
 
 /* ---- jobs, baseline and exits ---- */
