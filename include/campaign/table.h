@@ -27,13 +27,6 @@ bool table_next_group(const struct results *results, struct entry_group *group);
 /* Returns whether all runs of the group were interrupted before their verdict. */
 bool table_group_is_interrupted(const struct entry_group *group);
 
-/* Returns the sort key of a metric (higher is worse), or SUMMARY_UNMEASURED.  A duration that was
- * still ongoing ranks above all finished ones. */
-int64_t table_rank(const struct entry *entry, enum summary_metric metric);
-
-/* Formats the duration of a fault for the lost writes column: "35 s". */
-struct short_text table_format_fault_duration(int64_t us);
-
 /* Columns that follow those of enum summary_metric. */
 enum table_column {
     APP_DOWNTIME_COLUMN = SUMMARY_METRIC_COUNT,
@@ -41,7 +34,6 @@ enum table_column {
     SKIPPED_JOBS_COLUMN,
     LOST_JOBS_COLUMN,
     DUPLICATE_JOBS_COLUMN,
-    EXTRA_COLUMN,
     TABLE_COLUMN_COUNT
 };
 
@@ -49,11 +41,6 @@ struct table_style {
     const char *heading; /* heading of the name column */
     bool has_verdicts;
     bool omits_interrupted; /* omit the groups for which table_group_is_interrupted() */
-
-    /* Optional: an extra column for entry.metrics[extra_metric], where higher is worse. */
-    const char *extra_heading;
-    int extra_metric;
-    struct short_text (*format_extra)(int64_t value);
 
     /* Only for table_stream_*(), which need the layout before the rows are known. */
     unsigned visible_columns; /* one bit per visible column */

@@ -55,6 +55,8 @@ bool table_group_is_interrupted(const struct entry_group *group) {
     return true;
 }
 
+/* Returns the sort key of a metric (higher is worse), or SUMMARY_UNMEASURED.  A duration that was
+ * still ongoing ranks above all finished ones. */
 static int64_t rank_of(const struct summary *summary, enum summary_metric metric) {
     const int64_t value = summary_value(summary, metric);
     if (value != SUMMARY_UNMEASURED && metric == SUMMARY_DOWNTIME && summary->is_lower_bound)
@@ -71,15 +73,7 @@ static int64_t rank_of(const struct summary *summary, enum summary_metric metric
                                                                              : SUMMARY_UNMEASURED;
 }
 
-int64_t table_rank(const struct entry *entry, enum summary_metric metric) {
-    return entry->is_measured ? rank_of(&entry->summary, metric) : SUMMARY_UNMEASURED;
-}
-
 /* ---- cells ---- */
-
-struct short_text table_format_fault_duration(int64_t us) {
-    return short_format("%lld s", (long long)((us + US_PER_S / 2) / US_PER_S));
-}
 
 struct ranked_entry {
     int64_t rank;
@@ -123,13 +117,9 @@ static int64_t column_rank(const struct table_builder *self, const struct entry 
         const int64_t count = column == LOST_JOBS_COLUMN ? app.lost_jobs : app.duplicate_jobs;
         return app.has_jobs ? count : SUMMARY_UNMEASURED;
     }
-    if (column != EXTRA_COLUMN) {
-        const struct summary summary = column_summary(self, entry, column);
-        return rank_of(&summary, column_metric(column));
-    }
 
-    return self->style->format_extra != NULL ? entry->metrics[self->style->extra_metric]
-                                             : SUMMARY_UNMEASURED;
+    const struct summary summary = column_summary(self, entry, column);
+    return rank_of(&summary, column_metric(column));
 }
 
 static int compare_ranks(const void *a, const void *b) {
@@ -155,8 +145,6 @@ static size_t sort_column(struct table_builder *self, const struct entry_group *
 /* Formats the cell for self->ranked[index], of `count` sorted runs. */
 static struct short_text make_cell(struct table_builder *self, int column, size_t index,
                                    size_t count) {
-    if (column == EXTRA_COLUMN)
-        return self->style->format_extra(self->ranked[index].rank);
     if (column > APP_DOWNTIME_COLUMN)
         return short_count((uint64_t)self->ranked[index].rank);
 
@@ -184,12 +172,12 @@ static struct short_text make_cell(struct table_builder *self, int column, size_
         return cell;
 
     self->has_fault_duration = true;
-    return short_format("%s (%s)", cell.data, table_format_fault_duration(fault_us).data);
+    return short_format("%s (%s)", cell.data, short_whole_seconds(fault_us).data);
 }
 
 /* ---- the table ---- */
 
-static const char *heading_of(const struct table_builder *self, int column) {
+static const char *heading_of(int column) {
     switch (column) {
     case APP_DOWNTIME_COLUMN:
         return SUMMARY_APP_NAME;
@@ -201,8 +189,6 @@ static const char *heading_of(const struct table_builder *self, int column) {
         return "lost jobs";
     case DUPLICATE_JOBS_COLUMN:
         return "duplicate jobs";
-    case EXTRA_COLUMN:
-        return self->style->extra_heading;
     default:
         return summary_info[column].name;
     }
@@ -247,7 +233,7 @@ static void add_aligned(const struct table_builder *self, const struct table_lin
         if (!has_column(self, column))
             continue;
 
-        end_col += GAP_COLS + text_columns(heading_of(self, column));
+        end_col += GAP_COLS + text_columns(heading_of(column));
         text_append_char(&text, ' ');
         text_append_spaces(&text, end_col - text_columns(text.data) - text_columns(cell));
         text_append(&text, cell);
@@ -271,7 +257,7 @@ static void add_header(const struct table_builder *self, struct document *docume
                                .verdict = self->is_store_table ? NULL : "verdict" };
     for (int column = 0; column < TABLE_COLUMN_COUNT; column++) {
         if (has_column(self, column))
-            head.cell[column] = short_format("%s", heading_of(self, column));
+            head.cell[column] = short_format("%s", heading_of(column));
     }
 
     add_line(self, &head, document);

@@ -101,11 +101,11 @@ struct short_text short_duration(int64_t us);         /* exact: "0s", "1500ms", 
 struct short_text short_symbolic_duration(struct duration duration);
 /* Formats a number with thousands separators: "6,665". */
 struct short_text short_count(uint64_t count);
-/* Formats a time as "16.0 s". */
-struct short_text short_seconds(int64_t us);
-struct short_text short_offset(int64_t us);      /* exact: "+1h", "-90s", "+2d" */
-struct short_text short_offset_size(int64_t us); /* the same without the sign */
-const char *node_name(uint8_t node);             /* "A", "nobody"; static storage */
+struct short_text short_seconds(int64_t us);       /* rounded: "16.0 s" */
+struct short_text short_whole_seconds(int64_t us); /* rounded: "16 s" */
+struct short_text short_offset(int64_t us);        /* exact: "+1h", "-90s", "+2d" */
+struct short_text short_offset_size(int64_t us);   /* the same without the sign */
+const char *node_name(uint8_t node);               /* "A", "nobody"; static storage */
 /* Formats value / unit exactly: 1500 / 10000 is "0.15".  Requires value >= 0 and a power of ten as
  * `unit`. */
 struct short_text short_decimal(int64_t value, int64_t unit);

@@ -31,7 +31,3 @@ void event_describe_reply(const struct event *send, struct text *out);
  * message must be a direct one. */
 void event_describe_broadcast(const struct event *send, struct node_set receivers,
                               const struct state *state, struct text *out);
-
-/* Returns "a ", "an " or "" to precede a role name that a node reports.  Only known nouns get an
- * article: "is a follower", but "is starting". */
-const char *role_article(const char *role);

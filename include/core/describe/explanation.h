@@ -43,6 +43,7 @@ struct explanation_line {
     bool is_detail; /* omitted by explanation_simplify() */
     char label[16]; /* "" selects the label of the kind */
     char text[EXPLANATION_TEXT_BYTES];
+    size_t facts_offset; /* in `text`, after the condition of a guard; otherwise 0 */
 };
 
 /* The first line is the summary. */

@@ -19,11 +19,22 @@ void explanation_add_labeled(struct explanation *out, enum explanation_kind kind
 #define explanation_add_reference(out, ...) explanation_add(out, EXPLANATION_REFERENCE, __VA_ARGS__)
 #define explanation_add_fact(out, label, ...)                                                      \
     explanation_add_labeled(out, EXPLANATION_NOTE, label, __VA_ARGS__)
-/* Adds a guard (a condition that a rule tests).  The text has the form "CONDITION: FACTS", with
- * CONDITION phrased as if it held.  FACTS must be a complete sentence, since explanation_simplify()
- * drops CONDITION. */
-#define explanation_add_guard(out, held, ...)                                                      \
-    explanation_add(out, (held) ? EXPLANATION_HELD : EXPLANATION_FAILED, __VA_ARGS__)
+
+/* The text of a guard, which is a condition that a rule tests. */
+struct guard_text {
+    char condition[64]; /* phrased as if it held: "a valid lease" */
+    /* A complete sentence, since explanation_simplify() drops the condition. */
+    char facts[EXPLANATION_TEXT_BYTES];
+};
+#define NO_GUARD_TEXT ((struct guard_text){})
+
+/* Formats the facts like text_appendf(). */
+struct guard_text guard_format(const char *condition, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* Adds the line "CONDITION: FACTS", unless the explanation is full. */
+void explanation_add_guard_text(struct explanation *out, bool held, struct guard_text guard);
+#define explanation_add_guard(out, held, condition, ...)                                           \
+    explanation_add_guard_text(out, held, guard_format(condition, __VA_ARGS__))
 
 /* Adds the protocol rule that fired, and where it is documented. */
 void explanation_add_rule(enum protocol_rule rule, struct explanation *out);

@@ -71,7 +71,6 @@ struct state_node {
      * state_message.is_leader_heartbeat. */
     int64_t heartbeat_us;
     int64_t lease_until_us;
-    int64_t leading_since_us; /* start of the current unbroken series of leases */
     int64_t lease_granted_us; /* last grant or renewal */
     uint32_t lease_term;      /* the fencing token */
     struct node_set votes;    /* the votes behind the lease */

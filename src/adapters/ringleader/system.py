@@ -125,9 +125,11 @@ class System(ABC):
     overlap_s: float = 0  # maximum time with two active leaders; 0 for no limit
     has_short_timeouts = True  # the adapter honors node.USE_SHORT_TIMEOUTS
 
-    # For the dashboard's countdown, if failure detection uses a fixed timeout.
-    detector = ""  # the detecting component, such as "Sentinel"
-    detector_timeout = ""  # a key of read_settings(); a value without a unit is in milliseconds
+    # For the dashboard, while a failure has not been detected yet.
+    detector_timeout = ""  # the keys of read_settings() that determine the wait: "ttl loop_wait"
+    # The detecting component, such as "Sentinel", if detector_timeout is one fixed timeout. The
+    # dashboard then counts down. A value without a unit is in milliseconds.
+    detector = ""
 
     # Processes.
     cost: Cost | None = None  # None assumes a small program

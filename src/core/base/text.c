@@ -615,6 +615,10 @@ struct short_text short_seconds(int64_t us) {
     return short_format("%lld.%d s", (long long)(tenths / 10), (int)(tenths % 10));
 }
 
+struct short_text short_whole_seconds(int64_t us) {
+    return short_format("%lld s", (long long)((us / (US_PER_S / 2) + 1) / 2));
+}
+
 struct short_text short_format(const char *format, ...) {
     struct short_text out;
     struct text text = text_init(out.data, sizeof out.data);

@@ -26,7 +26,8 @@ struct short_text compact_duration(int64_t us) {
     return short_format("%d d", (int)time_min(hours / 24, 999));
 }
 
-struct short_text compact_hours(int64_t us) {
+/* Formats hours, minutes and seconds: "1:02:03". */
+static struct short_text compact_hours(int64_t us) {
     const int64_t seconds = us / US_PER_S;
     return short_format("%" PRId64 ":%02d:%02d", seconds / 3600, (int)(seconds / 60 % 60),
                         (int)(seconds % 60));
@@ -60,6 +61,13 @@ struct short_text compact_ago(int64_t us) {
 struct short_text compact_timestamp(int64_t us) {
     const int64_t ms = time_max(us, 0) / US_PER_MS;
     return short_format("%" PRId64 ".%03d s", ms / 1000, (int)(ms % 1000));
+}
+
+struct short_text compact_bare_timestamp(int64_t us) {
+    const int64_t ms = time_max(us, 0) / US_PER_MS;
+    if (ms >= 10000000)
+        return compact_hours(us);
+    return short_format("%d.%03d", (int)(ms / 1000), (int)(ms % 1000));
 }
 
 struct short_text compact_votes(const struct state *state, struct node_set set) {

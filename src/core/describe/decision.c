@@ -232,8 +232,8 @@ static const struct rule_description *find_rule_description(const struct decisio
 
 /* ---- guards ---------------------------------------------------------------------------------- */
 
-struct phrase decision_describe_free_guard(const struct state *state, uint8_t node, int64_t now_us,
-                                           bool holds) {
+struct guard_text decision_describe_free_guard(const struct state *state, uint8_t node,
+                                               int64_t now_us, bool holds) {
     const struct state_node *node_state = &state->node[node];
     const char *name = node_name(node), *voted_for = node_state->voted_for == node
                                                          ? "itself"
@@ -247,37 +247,38 @@ struct phrase decision_describe_free_guard(const struct state *state, uint8_t no
         rule = RULE_WAIT_AFTER_REVIVE;
 
     if (node_state->vote_until_us == TIME_DISTANT_PAST || node_state->voted_for == NODE_NONE)
-        return phrase_format("free to vote: %s is bound by no earlier vote", name);
+        return guard_format("free to vote", "%s is bound by no earlier vote", name);
     if (!holds)
-        return phrase_format("free to vote: %s's vote for %s is valid for another %s", name,
-                             voted_for, short_time(left_us).data);
+        return guard_format("free to vote", "%s's vote for %s is valid for another %s", name,
+                            voted_for, short_time(left_us).data);
     if (node_state->stepped_down)
-        return phrase_format("free to vote: %s stepped down %s, which ended its vote for itself",
-                             name, compact_ago(-left_us).data);
+        return guard_format("free to vote", "%s stepped down %s, which ended its vote for itself",
+                            name, compact_ago(-left_us).data);
     if (node_state->released_us != TIME_DISTANT_PAST)
-        return phrase_format("free to vote: %s resigned, which ended %s's vote for it %s",
-                             voted_for, name,
-                             compact_ago(time_minus(now_us, node_state->released_us)).data);
+        return guard_format("free to vote", "%s resigned, which ended %s's vote for it %s",
+                            voted_for, name,
+                            compact_ago(time_minus(now_us, node_state->released_us)).data);
     if (rule_is_broken(state->cluster.broken_rules, rule))
-        return phrase_format("free to vote: %s is not bound by its vote for %s (--break %s)", name,
-                             voted_for, rule_table[rule].name);
+        return guard_format("free to vote", "%s is not bound by its vote for %s (--break %s)", name,
+                            voted_for, rule_table[rule].name);
 
-    return phrase_format("free to vote: %s's vote for %s expired %s", name, voted_for,
-                         compact_ago(-left_us).data);
+    return guard_format("free to vote", "%s's vote for %s expired %s", name, voted_for,
+                        compact_ago(-left_us).data);
 }
 
-struct phrase decision_describe_quorum_guard(const struct state *state, enum message_kind kind,
-                                             struct node_set votes) {
+struct guard_text decision_describe_quorum_guard(const struct state *state, enum message_kind kind,
+                                                 struct node_set votes) {
     const char *label =
         kind == MESSAGE_PRE_VOTE ? "passed on by a quorum" : "the votes of a quorum";
     if (state->cluster.policy == QUORUM_NONE)
-        return phrase_format("%s: with quorum none, votes are not counted", label);
-    return phrase_format(kind == MESSAGE_PRE_VOTE
-                             ? "%s: %s nodes (%s) support the pre-vote, and a quorum is %u"
-                             : "%s: it has %s votes (%s), and a quorum is %u",
-                         label, compact_votes(state, votes).data,
-                         compact_node_names(set_intersect(votes, state_voters(state))).data,
-                         state_quorum_size(state));
+        return guard_format(label, "with quorum none, votes are not counted");
+    return guard_format(label,
+                        kind == MESSAGE_PRE_VOTE
+                            ? "%s nodes (%s) support the pre-vote, and a quorum is %u"
+                            : "it has %s votes (%s), and a quorum is %u",
+                        compact_votes(state, votes).data,
+                        compact_node_names(set_intersect(votes, state_voters(state))).data,
+                        state_quorum_size(state));
 }
 
 static bool guard_holds(const struct decision *decision, enum guard guard) {
@@ -332,9 +333,9 @@ static enum rule rule_for_guard(const struct decision *decision, enum guard guar
     }
 }
 
-/* Describes a guard of the rules for pre-votes and voting (1 to 3).  May return an empty phrase. */
-static struct phrase describe_voting_guard(const struct decision *decision, enum guard guard,
-                                           bool held) {
+/* Describes a guard of the rules for pre-votes and voting (1 to 3).  May return NO_GUARD_TEXT. */
+static struct guard_text describe_voting_guard(const struct decision *decision, enum guard guard,
+                                               bool held) {
     const struct state_node *decider = decision->decider;
     const char *origin = node_name(decision->message.origin);
     const char *role = decider->role == ROLE_CANDIDATE ? "is a candidate already" : "is the leader";
@@ -346,61 +347,66 @@ static struct phrase describe_voting_guard(const struct decision *decision, enum
 
     switch (guard) {
     case IS_FOLLOWER:
-        return phrase_format("a follower: %s %s", decision->name,
-                             held ? "is neither a leader nor a candidate" : role);
+        return guard_format("a follower", "%s %s", decision->name,
+                            held ? "is neither a leader nor a candidate" : role);
     case IS_FREE_SOON:
-        return phrase_format(
-            "free to vote soon: %s's vote expires in %s, and a pre-vote binds nobody",
-            decision->name, short_time(time_minus(decider->vote_until_us, decision->t_us)).data);
+        return guard_format("free to vote soon",
+                            "%s's vote expires in %s, and a pre-vote binds nobody", decision->name,
+                            short_time(time_minus(decider->vote_until_us, decision->t_us)).data);
     case IS_CANDIDATE:
-        return phrase_format("a candidate: %s has voted, or yielded to a better candidate, since "
-                             "it started the pre-vote",
-                             decision->name);
+        return guard_format("a candidate",
+                            "%s has voted, or yielded to a better candidate, since "
+                            "it started the pre-vote",
+                            decision->name);
     case IS_BETTER:
-        return phrase_format("a better candidate: %s comes %s %s in the alphabet, and the earlier "
-                             "name is the better candidate",
-                             origin, decision->message.origin < decision->node ? "before" : "after",
-                             decision->name);
+        return guard_format("a better candidate",
+                            "%s comes %s %s in the alphabet, and the earlier "
+                            "name is the better candidate",
+                            origin, decision->message.origin < decision->node ? "before" : "after",
+                            decision->name);
     case HAS_WAITED:
         if (decider->stepped_down)
-            return phrase_format("it has let others try: it has waited until its vote for itself "
-                                 "would have expired");
+            return guard_format("it has let others try", "it has waited until its vote for itself "
+                                                         "would have expired");
         if (decider->last_attempt_us == TIME_DISTANT_PAST)
-            return NO_PHRASE;
-        return phrase_format(
-            "the pre-vote interval has passed: it waits %s after a pre-vote before "
-            "it tries again, and the last one was %s",
-            short_time(decision->timers->pre_vote_interval_us).data,
-            compact_ago(time_minus(decision->t_us, decider->last_attempt_us)).data);
+            return NO_GUARD_TEXT;
+        return guard_format("the pre-vote interval has passed",
+                            "it waits %s after a pre-vote before "
+                            "it tries again, and the last one was %s",
+                            short_time(decision->timers->pre_vote_interval_us).data,
+                            compact_ago(time_minus(decision->t_us, decider->last_attempt_us)).data);
     case HAS_TURN:
         /* Node 0 has the first turn, and does not wait. */
         if (decision->node == 0)
-            return NO_PHRASE;
-        return phrase_format(
-            "its turn: nodes take turns by name, so it has waited %s longer than A would",
-            short_time(decision->node * turn_us).data);
+            return NO_GUARD_TEXT;
+        return guard_format("its turn",
+                            "nodes take turns by name, so it has waited %s longer than A would",
+                            short_time(decision->node * turn_us).data);
     case RING_ELECTED:
-        return phrase_format("elected on the ring: there has been a pre-vote since %s last voted, "
-                             "and it elected no leader",
-                             decision->name);
+        return guard_format("elected on the ring",
+                            "there has been a pre-vote since %s last voted, "
+                            "and it elected no leader",
+                            decision->name);
     case HAS_VOTED:
         if (decider->voted_for == NODE_NONE)
-            return phrase_format("voted for %s: %s has never voted", origin, decision->name);
-        return phrase_format(
-            "voted for %s: %s's vote of term %u is for %s", origin, decision->name, decider->term,
-            decider->voted_for == decision->node ? "itself" : node_name(decider->voted_for));
+            return guard_format(text_temp("voted for %s", origin), "%s has never voted",
+                                decision->name);
+        return guard_format(text_temp("voted for %s", origin), "%s's vote of term %u is for %s",
+                            decision->name, decider->term,
+                            decider->voted_for == decision->node ? "itself"
+                                                                 : node_name(decider->voted_for));
     /* TERM_HIGHER and TERM_NOT_LOWER */
     default:
-        return phrase_format("%s: the heartbeat is of term %u, and %s was in term %u",
-                             guard == TERM_HIGHER ? "a higher term" : "a term not lower",
-                             decision->message.term, decision->name, decider->term);
+        return guard_format(guard == TERM_HIGHER ? "a higher term" : "a term not lower",
+                            "the heartbeat is of term %u, and %s was in term %u",
+                            decision->message.term, decision->name, decider->term);
     }
 }
 
 /* Describes a guard of the rules for leading, stepping down and handing over (4 to 9).  May return
- * an empty phrase. */
-static struct phrase describe_leader_guard(const struct decision *decision, enum guard guard,
-                                           bool held) {
+ * NO_GUARD_TEXT. */
+static struct guard_text describe_leader_guard(const struct decision *decision, enum guard guard,
+                                               bool held) {
     const struct state_node *decider = decision->decider;
     const struct seen_message *message = &decision->message;
     const char *role = decider->role == ROLE_LEADER ? "is the leader" : "is a candidate";
@@ -408,66 +414,66 @@ static struct phrase describe_leader_guard(const struct decision *decision, enum
 
     switch (guard) {
     case IS_LEADING:
-        return phrase_format("a leader or a candidate: %s %s", decision->name,
-                             held ? role : "has stepped down");
+        return guard_format("a leader or a candidate", "%s %s", decision->name,
+                            held ? role : "has stepped down");
     case IN_TERM:
-        return phrase_format("in its term: the heartbeat is of term %u, and %s is in term %u",
-                             message->term, decision->name, decider->term);
+        return guard_format("in its term", "the heartbeat is of term %u, and %s is in term %u",
+                            message->term, decision->name, decider->term);
     case TERM_UNUSED:
-        return phrase_format("a new term: another node has led in term %u or a later one",
-                             message->term);
+        return guard_format("a new term", "another node has led in term %u or a later one",
+                            message->term);
     case IN_TIME:
         if (!message->is_known || message->sent_us == TIME_DISTANT_PAST)
-            return NO_PHRASE;
-        return phrase_format("in time: the heartbeat was sent %s, and a lease lasts %s from then",
-                             compact_ago(time_minus(decision->t_us, message->sent_us)).data,
-                             lease.data);
+            return NO_GUARD_TEXT;
+        return guard_format("in time", "the heartbeat was sent %s, and a lease lasts %s from then",
+                            compact_ago(time_minus(decision->t_us, message->sent_us)).data,
+                            lease.data);
     case IS_NEWEST:
-        return phrase_format(
-            "the newest heartbeat: a newer heartbeat has renewed the lease until %s",
-            compact_timestamp(decider->lease_until_us).data);
+        return guard_format("the newest heartbeat",
+                            "a newer heartbeat has renewed the lease until %s",
+                            compact_timestamp(decider->lease_until_us).data);
     case TERM_NEEDED:
-        return phrase_format(
-            "a higher term is needed: a node that is free to vote needs term %u, and "
-            "this is term %u",
-            message->needed_term, decider->term);
+        return guard_format("a higher term is needed",
+                            "a node that is free to vote needs term %u, and "
+                            "this is term %u",
+                            message->needed_term, decider->term);
     case TERM_TAKEN:
-        return phrase_format(
-            "a higher term is needed: another node has led in term %u or a later one",
-            decider->term);
+        return guard_format("a higher term is needed",
+                            "another node has led in term %u or a later one", decider->term);
     case HEARTBEAT_DUE:
-        return phrase_format(
-            "its heartbeat is due: as a leader or candidate, %s sends a heartbeat every %s",
-            decision->name, short_time(decision->timers->heartbeat_us).data);
+        return guard_format("its heartbeat is due",
+                            "as a leader or candidate, %s sends a heartbeat every %s",
+                            decision->name, short_time(decision->timers->heartbeat_us).data);
     case HEARTBEAT_RETURNED:
-        return phrase_format("a quorum voted on the ring: the last heartbeat of %s did not collect "
-                             "the votes of a quorum",
-                             decision->name);
+        return guard_format("a quorum voted on the ring",
+                            "the last heartbeat of %s did not collect "
+                            "the votes of a quorum",
+                            decision->name);
     case LEASE_HAS_EXPIRED:
         if (decider->lease_until_us == TIME_DISTANT_PAST)
-            return phrase_format("its lease has expired: it had no lease");
-        return phrase_format("its lease has expired: its lease expired %s",
-                             compact_ago(time_minus(decision->t_us, decider->lease_until_us)).data);
+            return guard_format("its lease has expired", "it had no lease");
+        return guard_format("its lease has expired", "its lease expired %s",
+                            compact_ago(time_minus(decision->t_us, decider->lease_until_us)).data);
     case LEASE_RENEWED:
         if (decider->lease_until_us == TIME_DISTANT_PAST)
-            return NO_PHRASE;
-        return phrase_format(
-            "renewed in time: the lease was last renewed %s",
+            return NO_GUARD_TEXT;
+        return guard_format(
+            "renewed in time", "the lease was last renewed %s",
             compact_ago(time_minus(decision->t_us, decider->lease_granted_us)).data);
     case TIMED_OUT:
-        return phrase_format(
-            "timed out: it first requested votes %s, and a candidate gives up after %s",
+        return guard_format(
+            "timed out", "it first requested votes %s, and a candidate gives up after %s",
             compact_ago(time_minus(decision->t_us, decider->changed_us)).data, lease.data);
     case VOTE_COVERED:
-        return phrase_format(
-            "a vote that the resignation covers: the resignation is of term %u, and "
-            "%s's vote is of term %u",
-            message->term, decision->name, decider->term);
+        return guard_format("a vote that the resignation covers",
+                            "the resignation is of term %u, and "
+                            "%s's vote is of term %u",
+                            message->term, decision->name, decider->term);
     /* HAS_RESIGNED */
     default:
-        return phrase_format(
-            "it has resigned: %s has resigned, and has neither started a pre-vote nor voted since",
-            decision->name);
+        return guard_format("it has resigned",
+                            "%s has resigned, and has neither started a pre-vote nor voted since",
+                            decision->name);
     }
 }
 
@@ -483,7 +489,7 @@ static void describe_clause(const struct decision *decision, struct clause claus
         rule != RULE_COUNT && rule_is_broken(decision->state->cluster.broken_rules, rule);
     const bool held = clause.outcome == FROM_STATE || skipped ? guard_holds(decision, guard)
                                                               : clause.outcome == YES;
-    struct phrase description = NO_PHRASE;
+    struct guard_text description = NO_GUARD_TEXT;
     if (guard == IS_FREE)
         description =
             decision_describe_free_guard(decision->state, decision->node, decision->t_us, held);
@@ -494,7 +500,7 @@ static void describe_clause(const struct decision *decision, struct clause claus
     else if (decision->message.is_known)
         description = decision_describe_quorum_guard(decision->state, decision->message.kind,
                                                      decision->message.votes);
-    if (phrase_is_empty(&description))
+    if (description.condition[0] == '\0')
         return;
 
     /* With `quorum none`, votes are not counted. */
@@ -502,7 +508,7 @@ static void describe_clause(const struct decision *decision, struct clause claus
         held || (guard == HAS_QUORUM && decision->state->cluster.policy == QUORUM_NONE);
     const bool is_routine =
         guard == IS_FOLLOWER || guard == HAS_TURN || guard == IS_LEADING || guard == IN_TERM;
-    explanation_add_guard(out, is_satisfied, "%s", description.data);
+    explanation_add_guard_text(out, is_satisfied, description);
     const bool is_described_below = guard == RING_ELECTED; /* by describe_after_pre_vote() */
     out->line[out->count - 1].is_minor =
         clause.outcome == FROM_STATE || (is_routine && held) || is_described_below;

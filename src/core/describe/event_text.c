@@ -21,7 +21,9 @@
 #include "core/trace/term.h"
 #include "core/trace/voters.h"
 
-const char *role_article(const char *role) {
+/* Returns "a ", "an " or "" to precede a role name that a node reports.  Only known nouns get an
+ * article: "is a follower", but "is starting". */
+static const char *role_article(const char *role) {
     const bool is_special = voter_status_from_role(VOTER_STATUS_FULL, role) != VOTER_STATUS_FULL;
     if (is_special && !text_equal(role, "removed"))
         return strchr("aeiou", role[0]) != NULL ? "an " : "a ";

@@ -1,8 +1,6 @@
 /* The kinds of line in an explanation, and its simplified and short forms. */
 #include "core/describe/explanation.h"
 
-#include <string.h>
-
 #include "core/base/text.h"
 
 #define X(symbol, ...) { __VA_ARGS__ },
@@ -11,9 +9,7 @@ const struct explanation_kind_info explanation_kind_info[] = { EXPLANATION_KINDS
 
 /* Returns the text of a line; for a guard, only the facts after the condition. */
 static const char *line_facts(const struct explanation_line *line) {
-    const char *colon = strstr(line->text, ": ");
-    const bool is_guard = line->kind == EXPLANATION_HELD || line->kind == EXPLANATION_FAILED;
-    return is_guard && colon != NULL ? colon + strlen(": ") : line->text;
+    return line->text + line->facts_offset;
 }
 
 void explanation_simplify(struct explanation *self) {
@@ -27,6 +23,7 @@ void explanation_simplify(struct explanation *self) {
 
         if (line.kind != EXPLANATION_SUMMARY) {
             text_format(line.text, sizeof line.text, "%s.", line_facts(&self->line[i]));
+            line.facts_offset = 0;
             if (line.text[0] >= 'a' && line.text[0] <= 'z')
                 line.text[0] = (char)(line.text[0] - 'a' + 'A');
         }

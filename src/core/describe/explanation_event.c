@@ -129,12 +129,11 @@ static void explain_command(const struct state *state, const struct command *com
     } else if (command->kind == COMMAND_DRIFT) {
         const unsigned ppm = (unsigned)abs(command->drift_ppm);
         const unsigned max_ppm = (unsigned)state->cluster.timers.drift_ppm;
-        explanation_add_guard(
-            out, ppm <= max_ppm,
-            "within the allowed drift: the clock is %u ppm %s at %s, and the timers allow "
-            "for %u ppm",
-            ppm, command->drift_ppm < 0 ? "slow" : "fast", compact_node_names(command->nodes).data,
-            max_ppm);
+        explanation_add_guard(out, ppm <= max_ppm, "within the allowed drift",
+                              "the clock is %u ppm %s at %s, and the timers allow "
+                              "for %u ppm",
+                              ppm, command->drift_ppm < 0 ? "slow" : "fast",
+                              compact_node_names(command->nodes).data, max_ppm);
         explanation_add_effect(
             out,
             ppm <= max_ppm
@@ -157,25 +156,24 @@ static void explain_loss(const struct state *state, const struct explanation_que
 
     switch (event->drop_reason) {
     case DROP_PARTITION:
-        explanation_add_guard(out, false, "the link is open: the link from %s to %s is cut", from,
+        explanation_add_guard(out, false, "the link is open", "the link from %s to %s is cut", from,
                               to);
         explanation_add_what_if(out, "`heal` (the key h) restores all links, `heal %s %s` this one",
                                 from, to);
         break;
     case DROP_DOWN:
-        explanation_add_guard(out, false, "the receiver is up: %s is down", to);
+        explanation_add_guard(out, false, "the receiver is up", "%s is down", to);
         explanation_add_what_if(out, "`revive %s` (the key r) starts it from stable storage", to);
         break;
     case DROP_FULL:
-        explanation_add_guard(out, false,
-                              "the message fits into the queue: the queue of %s is full", to);
+        explanation_add_guard(out, false, "the message fits into the queue",
+                              "the queue of %s is full", to);
         explanation_add_what_if(out, "a receiver that is not paused empties its queue");
         break;
     /* Any other loss is due to the fault `loss`. */
     default:
-        explanation_add_guard(out, false,
-                              "delivered: the message was lost at random on the link from %s to %s",
-                              from, to);
+        explanation_add_guard(out, false, "delivered",
+                              "the message was lost at random on the link from %s to %s", from, to);
         explanation_add_what_if(out,
                                 "`loss 0` turns the fault off; the seed decides which are lost");
     }
@@ -203,8 +201,8 @@ static void explain_skip(const struct state *state, const struct explanation_que
     const int64_t waited_us =
         query->sent != NULL ? time_minus(query->event->t_us, query->sent->t_us) : 0;
     explanation_add_rule(PROTOCOL_HOP, out);
-    explanation_add_guard(out, false,
-                          "answered: no answer came from %s within the hop timeout of %s", to,
+    explanation_add_guard(out, false, "answered",
+                          "no answer came from %s within the hop timeout of %s", to,
                           short_time(timeout_us).data);
     /* A node doubles its timeout when acknowledgements come late. */
     if (waited_us >= 2 * timeout_us)
@@ -264,9 +262,9 @@ static void explain_message(const struct state *state, const struct explanation_
         explain_loss(state, query, out);
     } else if (drops && event->drop_reason == DROP_SUPERSEDED) {
         explanation_add_rule(PROTOCOL_HOP, out);
-        explanation_add_guard(
-            out, true, "a newer message: another %s of %s is about to be sent from this node",
-            message_names[event->message], node_name(event->origin));
+        explanation_add_guard(out, true, "a newer message",
+                              "another %s of %s is about to be sent from this node",
+                              message_names[event->message], node_name(event->origin));
         explanation_add_effect(out,
                                "the older message, which has not been acknowledged, is discarded");
         explanation_add_what_if(
@@ -274,8 +272,8 @@ static void explain_message(const struct state *state, const struct explanation_
     } else if (drops && (event->drop_reason == DROP_UNANSWERED ||
                          event->message == MESSAGE_ACKNOWLEDGEMENT)) {
         explanation_add_rule(PROTOCOL_HOP, out);
-        explanation_add_guard(out, false,
-                              "answered: no node between %s and the message's origin %s answered",
+        explanation_add_guard(out, false, "answered",
+                              "no node between %s and the message's origin %s answered",
                               node_name(event->node), node_name(event->origin));
         explanation_add_what_if(
             out, "with one answer within %s, the message would have been forwarded", timeout.data);
@@ -283,8 +281,8 @@ static void explain_message(const struct state *state, const struct explanation_
         describe_fixed(&duplicate, out);
     } else if (event->message == MESSAGE_ACKNOWLEDGEMENT) {
         explanation_add_rule(PROTOCOL_HOP, out);
-        explanation_add_guard(out, true, "answered: %s has the message, so %s need not try another",
-                              from, to);
+        explanation_add_guard(out, true, "answered",
+                              "%s has the message, so %s need not try another", from, to);
         explanation_add_what_if(out, "without it %s would skip %s after %s", to, from,
                                 timeout.data);
     } else if (sends && (event->reason == REASON_HOP_TIMEOUT || skipped)) {
@@ -293,9 +291,9 @@ static void explain_message(const struct state *state, const struct explanation_
         const char *silent = skipped ? node_name(query->cause->skipped) : "the skipped node";
         explanation_add_rule(PROTOCOL_HOP, out);
         explanation_add_guard(
-            out, false,
-            "answered: %s did not answer within the hop timeout of %s, so the next node is tried",
-            silent, timeout.data);
+            out, false, "answered",
+            "%s did not answer within the hop timeout of %s, so the next node is tried", silent,
+            timeout.data);
         explanation_add_what_if(out, "had %s answered, the message would be past it by now",
                                 silent);
     } else {
@@ -372,7 +370,7 @@ static void explain_start(const struct state *state, const struct event *event,
                           struct explanation *out) {
     explanation_add_rule(PROTOCOL_START, out);
     if (event->leader == NODE_NONE) {
-        explanation_add_guard(out, true, "no vote on stable storage: %s has never voted",
+        explanation_add_guard(out, true, "no vote on stable storage", "%s has never voted",
                               node_name(event->node));
         /* The term has decreased, so the node has lost its stable storage. */
         if (state->node[event->node].term > event->term)
@@ -389,7 +387,7 @@ static void explain_start(const struct state *state, const struct event *event,
     }
 
     explanation_add_guard(
-        out, true, "a vote on stable storage: its stable storage holds a vote for %s in term %u",
+        out, true, "a vote on stable storage", "its stable storage holds a vote for %s in term %u",
         event->leader == event->node ? "itself" : node_name(event->leader), event->term);
     if (!explanation_add_if_broken(state, RULE_WAIT_AFTER_REVIVE, out))
         explanation_add_effect(
@@ -408,11 +406,10 @@ static void explain_membership(const struct state *state, const struct event *ev
     const struct cluster_config *cluster = &state->cluster;
     /* Each change raises the version; `state` has the version before the event. */
     const bool changed = event->membership_version != state->membership_version;
-    explanation_add_guard(
-        out, changed,
-        changed ? "the membership changes: version %u of the membership is %s"
-                : "the membership changes: version %u of the membership remains %s for now",
-        event->membership_version, compact_node_names(event->members).data);
+    explanation_add_guard(out, changed, "the membership changes",
+                          changed ? "version %u of the membership is %s"
+                                  : "version %u of the membership remains %s for now",
+                          event->membership_version, compact_node_names(event->members).data);
     if (cluster->policy != QUORUM_ACTIVE)
         explanation_add_effect(out,
                                "the membership does not matter in this run, which has quorum %s",
@@ -443,7 +440,7 @@ static void explain_violation(const struct state *state, const struct event *eve
                               struct explanation *out) {
     const enum property property = (enum property)event->property;
     explanation_add(out, EXPLANATION_RULE, "no rule applies: this is the result of a check");
-    explanation_add_guard(out, false, "the property holds: %s is violated. It requires: %s",
+    explanation_add_guard(out, false, "the property holds", "%s is violated. It requires: %s",
                           property_title(property), property_info(property)->help);
 
     if (state->cluster.policy == QUORUM_NONE)
@@ -516,7 +513,7 @@ static void explain_election(const struct state *state, const struct explanation
         explain_violation(state, event, out);
         break;
     case EVENT_EXPECT:
-        explanation_add_guard(out, event->met, "true in time: the expectation was %s",
+        explanation_add_guard(out, event->met, "true in time", "the expectation was %s",
                               event->met ? "met in time" : "not met");
         break;
     case EVENT_CUSTOM:
@@ -537,18 +534,17 @@ static void explain_election(const struct state *state, const struct explanation
         break;
     case EVENT_LEADER_WRITE:
         if (lease_us <= 0)
-            explanation_add_guard(out, false,
-                                  "a valid lease: according to the trace, its lease has expired");
+            explanation_add_guard(out, false, "a valid lease",
+                                  "according to the trace, its lease has expired");
         else
-            explanation_add_guard(out, true,
-                                  "a valid lease: its lease of term %u is valid for another %s",
-                                  event->term, short_time(lease_us).data);
+            explanation_add_guard(out, true, "a valid lease",
+                                  "its lease of term %u is valid for another %s", event->term,
+                                  short_time(lease_us).data);
         break;
     case EVENT_WRITE:
-        explanation_add_guard(
-            out, event->accepted,
-            "a current fencing token: the write has fencing token %u, and the highest so far is %u",
-            event->term, event->highest_token);
+        explanation_add_guard(out, event->accepted, "a current fencing token",
+                              "the write has fencing token %u, and the highest so far is %u",
+                              event->term, event->highest_token);
         if (!event->accepted)
             explanation_add_effect(
                 out, "a leader of a later term has written already, so this late write is "

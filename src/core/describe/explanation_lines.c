@@ -24,6 +24,26 @@ void explanation_add_labeled(struct explanation *out, enum explanation_kind kind
     va_end(arguments);
 }
 
+struct guard_text guard_format(const char *condition, const char *format, ...) {
+    struct guard_text guard;
+    struct text facts = text_init(guard.facts, sizeof guard.facts);
+    text_copy(guard.condition, sizeof guard.condition, condition);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vappendf(&facts, format, arguments);
+    va_end(arguments);
+    return guard;
+}
+
+void explanation_add_guard_text(struct explanation *out, bool held, struct guard_text guard) {
+    if (out->count == EXPLANATION_LINES_MAX)
+        return;
+
+    explanation_add(out, held ? EXPLANATION_HELD : EXPLANATION_FAILED, "%s: %s", guard.condition,
+                    guard.facts);
+    out->line[out->count - 1].facts_offset = strlen(guard.condition) + strlen(": ");
+}
+
 void explanation_add_rule(enum protocol_rule rule, struct explanation *out) {
     out->rule = (int)rule;
     explanation_add(out, EXPLANATION_RULE, "rule %d, %s: %s", out->rule, protocol_table[rule].name,

@@ -31,8 +31,8 @@ static void add_reachability_guard(const struct state *state, uint8_t node,
     const struct node_set reach = set_intersect(state_component(state, node), state_voters(state));
     if (state->cluster.policy == QUORUM_NONE)
         return;
-    explanation_add_guard(out, state_reaches_quorum(state, node),
-                          "a reachable quorum: it can reach %s nodes (%s), and a quorum is %u",
+    explanation_add_guard(out, state_reaches_quorum(state, node), "a reachable quorum",
+                          "it can reach %s nodes (%s), and a quorum is %u",
                           compact_votes(state, reach).data, compact_node_names(reach).data,
                           state_quorum_size(state));
 }
@@ -40,15 +40,15 @@ static void add_reachability_guard(const struct state *state, uint8_t node,
 static void add_free_to_vote_guard(const struct state *state, uint8_t node, int64_t now_us,
                                    struct explanation *out) {
     const bool is_free = now_us >= state->node[node].vote_until_us;
-    explanation_add_guard(out, is_free, "%s",
-                          decision_describe_free_guard(state, node, now_us, is_free).data);
+    explanation_add_guard_text(out, is_free,
+                               decision_describe_free_guard(state, node, now_us, is_free));
 }
 
 static void explain_down(const struct state *state, uint8_t node, int64_t now_us,
                          struct explanation *out) {
     const struct state_node *node_state = &state->node[node];
     const char *name = node_name(node);
-    explanation_add_guard(out, false, "running: %s %s", name,
+    explanation_add_guard(out, false, "running", "%s %s", name,
                           node_state->started ? "is down" : "has not started");
     if (!node_state->started) {
         explanation_add_summary(out, "%s does not lead: it waits for the other nodes to start",
@@ -88,9 +88,9 @@ static void explain_paused(const struct state *state, uint8_t node, int64_t now_
         explanation_add_summary(out, "%s does not lead: it was paused %s", name,
                                 compact_ago(time_minus(now_us, node_state->changed_us)).data);
 
-    explanation_add_guard(out, false, "running: %s is paused", name);
+    explanation_add_guard(out, false, "running", "%s is paused", name);
     if (node_state->role == ROLE_LEADER)
-        explanation_add_guard(out, leads, "a valid lease: %s",
+        explanation_add_guard(out, leads, "a valid lease", "%s",
                               leads ? "its lease stays valid during the pause"
                                     : "its lease has expired");
     add_free_to_vote_guard(state, node, now_us, out);
@@ -109,7 +109,7 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
         explanation_add_summary(out, "%s does not lead: its lease of term %u expired %s",
                                 node_name(node), node_state->term,
                                 compact_ago(time_minus(now_us, node_state->lease_until_us)).data);
-        explanation_add_guard(out, false, "a valid lease: its lease expired at %s",
+        explanation_add_guard(out, false, "a valid lease", "its lease expired at %s",
                               compact_timestamp(node_state->lease_until_us).data);
         add_reachability_guard(state, node, out);
         explanation_add_effect(out, "it still has the leader role, but it cannot write, because "
@@ -123,15 +123,15 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
     explanation_add_summary(out, "%s leads in term %u for another %s, by the votes of %s",
                             node_name(node), node_state->lease_term, short_time(left_us).data,
                             compact_node_names(node_state->votes).data);
-    explanation_add_guard(out, true, "a valid lease: its lease is valid until %s",
+    explanation_add_guard(out, true, "a valid lease", "its lease is valid until %s",
                           compact_timestamp(node_state->lease_until_us).data);
-    explanation_add_guard(
-        out, state_is_quorum(state, node_state->votes), "%s",
-        decision_describe_quorum_guard(state, MESSAGE_HEARTBEAT, node_state->votes).data);
+    explanation_add_guard_text(
+        out, state_is_quorum(state, node_state->votes),
+        decision_describe_quorum_guard(state, MESSAGE_HEARTBEAT, node_state->votes));
     add_reachability_guard(state, node, out);
     if (!set_is_empty(other_leaders))
-        explanation_add_guard(out, false,
-                              "the only leader: a lease is also held by %s, which is a split brain",
+        explanation_add_guard(out, false, "the only leader",
+                              "a lease is also held by %s, which is a split brain",
                               compact_node_names(other_leaders).data);
 
     explanation_add_what_if(out, "unless a quorum votes for it again within %s, it steps down",
@@ -154,12 +154,12 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
         out, "%s does not lead yet: it requests votes in term %u, has %s and needs %u",
         node_name(node), node_state->term, compact_votes(state, votes).data,
         state_quorum_size(state));
-    explanation_add_guard(out, true, "a candidate: its pre-vote succeeded %s",
+    explanation_add_guard(out, true, "a candidate", "its pre-vote succeeded %s",
                           compact_ago(time_minus(now_us, node_state->changed_us)).data);
-    explanation_add_guard(out, state_is_quorum(state, votes), "%s",
-                          decision_describe_quorum_guard(state, MESSAGE_HEARTBEAT, votes).data);
-    explanation_add_guard(out, false,
-                          "elected: its request has not yet returned with enough votes");
+    explanation_add_guard_text(out, state_is_quorum(state, votes),
+                               decision_describe_quorum_guard(state, MESSAGE_HEARTBEAT, votes));
+    explanation_add_guard(out, false, "elected",
+                          "its request has not yet returned with enough votes");
     add_reachability_guard(state, node, out);
     explanation_add_what_if(out, "unless its request returns with a quorum, it gives up in %s",
                             short_time(time_minus(until_us, now_us)).data);
@@ -178,11 +178,10 @@ static void explain_pre_candidate(const struct state *state, uint8_t node, int64
                             compact_ago(time_minus(now_us, node_state->pre_vote_us)).data);
     add_free_to_vote_guard(state, node, now_us, out);
     add_reachability_guard(state, node, out);
-    explanation_add_guard(
-        out, false,
-        "a successful pre-vote: its pre-vote has not succeeded yet; a round of the ring "
-        "takes at most %s",
-        short_time(state->cluster.timers.round_us).data);
+    explanation_add_guard(out, false, "a successful pre-vote",
+                          "its pre-vote has not succeeded yet; a round of the ring "
+                          "takes at most %s",
+                          short_time(state->cluster.timers.round_us).data);
     if (best < node)
         explanation_add_effect(
             out,
@@ -243,12 +242,12 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
         explanation_add_summary(out, "%s does not lead yet: it is free to vote, and %s", name,
                                 reason.data);
 
-    explanation_add_guard(out, true, "running: %s is neither down nor paused", name);
+    explanation_add_guard(out, true, "running", "%s is neither down nor paused", name);
     out->line[out->count - 1].is_detail = true;
     add_free_to_vote_guard(state, node, now_us, out);
     add_reachability_guard(state, node, out);
     /* A node that keeps trying is a follower between its pre-votes. */
-    explanation_add_guard(out, false, "a candidate: %s",
+    explanation_add_guard(out, false, "a candidate", "%s",
                           node_state->last_attempt_us != TIME_DISTANT_PAST
                               ? "it has not won a pre-vote"
                               : "no pre-vote of its own is under way");

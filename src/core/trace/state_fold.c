@@ -308,8 +308,6 @@ static void on_node_event(struct state *self, const struct event *event) {
         /* Only the first lease in a role is an election; the others renew it. */
         if (!node->has_led)
             self->elections++;
-        if (node->lease_until_us < event->t_us)
-            node->leading_since_us = event->t_us;
         node->has_led = true;
         node->lease_until_us = event->lease_until_us;
         node->lease_granted_us = event->t_us;

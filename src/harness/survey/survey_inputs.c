@@ -1,6 +1,7 @@
 /* Writes the inputs of a survey as JSON, and compares those of two saved surveys. */
 #include "harness/survey/survey_inputs.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #include "campaign/results_json.h"
@@ -60,8 +61,8 @@ static void write_option(const struct command_line *line, int index, struct writ
                 out);
 }
 
-static void write_lines(enum input_source source, const char *lines, struct writer *out) {
-    writer_begin(out, input_source_keys[source], '[');
+static void write_file_settings(const char *lines, struct writer *out) {
+    writer_begin(out, input_source_keys[INPUT_FILE_SETTING], '[');
     for (struct text line = text_local(VALUE_BYTES); results_next_line(&lines, &line);) {
         char *tab = strrchr(line.data, '\t');
         if (tab == NULL)
@@ -70,6 +71,16 @@ static void write_lines(enum input_source source, const char *lines, struct writ
         *tab = '\0';
         redact_in_place(line.data, strlen(line.data));
         write_input(line.data, tab + 1, out);
+    }
+    writer_end(out);
+}
+
+static void write_file_hashes(const struct buffer *hashes, struct writer *out) {
+    struct config_hash *files = (void *)hashes->data;
+    writer_begin(out, input_source_keys[INPUT_FILE_HASH], '[');
+    for (size_t i = 0; i < buffer_bytes(hashes) / sizeof *files; i++) {
+        redact_in_place(files[i].argument, strlen(files[i].argument));
+        write_input(files[i].argument, short_format("%016" PRIx64, files[i].hash).data, out);
     }
     writer_end(out);
 }
@@ -96,8 +107,8 @@ static void write_inputs(const void *context, struct writer *out) {
     }
     writer_end(out);
 
-    write_lines(INPUT_FILE_SETTING, self->config.settings.data, out);
-    write_lines(INPUT_FILE_HASH, self->config.hashes.data, out);
+    write_file_settings(self->config.settings.data, out);
+    write_file_hashes(&self->config.hashes, out);
     writer_end(out);
 }
 

@@ -383,7 +383,8 @@ static struct table_style terminal_style(const struct results *results) {
         .heading = SURVEY_HEADING,
         .has_verdicts = true,
         .omits_interrupted = true,
-        .visible_columns = (unsigned)(results->totals[SURVEY_COLUMNS] & ((1 << EXTRA_COLUMN) - 1)),
+        .visible_columns =
+            (unsigned)(results->totals[SURVEY_COLUMNS] & ((1 << TABLE_COLUMN_COUNT) - 1)),
         .name_width = name_cols > 0 && name_cols < NAME_COLS_MAX ? (int)name_cols : NAME_COLS_MAX,
     };
 }

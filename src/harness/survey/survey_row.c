@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "core/scenario/statement.h"
 #include "harness/survey/survey_checks.h"
 #include "harness/survey/survey_faults.h"
 #include "core/base/error.h"
@@ -725,13 +726,27 @@ static bool hold_fault(const struct row_step *self) {
 
 /* ---- recovery ---- */
 
+static bool revives_nodes(const char *statements) {
+    for (const char *at = statements, *end = at + strlen(at); at < end;) {
+        struct statement statement;
+        struct statement_error error;
+        size_t length;
+        const char *line = text_next_line(&at, end, &length);
+        if (statement_parse(line, length, NODES_MAX, &statement, &error) &&
+            statement.kind == STATEMENT_COMMAND && statement.command.kind == COMMAND_REVIVE)
+            return true;
+    }
+
+    return false;
+}
+
 static bool repair_fault(const struct row_step *self) {
     struct survey_row *row = self->row;
     struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
 
     text_append(&statements, is_upgrading(row) ? "" : survey_fault_repair(self->definition));
     if (self->setup->has_fencing && !set_is_empty(state_down(self->state)) &&
-        strstr(statements.data, "revive all") == NULL)
+        !revives_nodes(statements.data))
         text_append(&statements, "\nrevive all");
 
     row->repair_us = self->now_us;
@@ -1151,12 +1166,11 @@ static int64_t max_failover_us(const struct row_step *self) {
 /* Returns the longest time for the statements of inject_fault().  Only actions and waits take any
  * time. */
 static int64_t max_injection_us(const struct row_step *self) {
-    const struct fault_template *fault = self->definition;
     const bool prepares = self->setup->pre_fault_actions[0] != '\0';
     const bool acts = self->fault->expected_impact == IMPACT_ADAPTER_ACTIONS_RUN ||
                       survey_needs_upgrade(self->fault);
-    const int waits = prepares + acts + header_is_scheduled(&self->monitor->header) +
-                      (fault->inject != NULL && strstr(fault->inject, "\n+") != NULL);
+    const int waits =
+        prepares + acts + header_is_scheduled(&self->monitor->header) + self->fault->has_delay;
     return waits * time_max(self->state->wait_timeout_us, state_failover_us(self->state));
 }
 

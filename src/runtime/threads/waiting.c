@@ -64,15 +64,11 @@ static void erase_line(void) {
     is_drawn = false;
 }
 
-static struct short_text whole_seconds(int64_t us) {
-    return short_format("%lld s", (long long)((us + US_PER_S / 2) / US_PER_S));
-}
-
 void waiting_describe(const char *description, int64_t waited_us, int64_t limit_us,
                       struct text *out) {
-    text_appendf(out, "still waiting after %s", whole_seconds(waited_us).data);
+    text_appendf(out, "still waiting after %s", short_whole_seconds(waited_us).data);
     if (limit_us != TIME_NEVER)
-        text_appendf(out, " (at most %s)", whole_seconds(limit_us).data);
+        text_appendf(out, " (at most %s)", short_whole_seconds(limit_us).data);
     text_appendf(out, " for %s", description);
 }
 

@@ -459,8 +459,10 @@ static void end_verb(struct member_process *self, enum member_verb kind) {
         drain_final_stderr(verb);
     if (is_client(kind))
         sandbox_io_report("client-exits ", text_temp("%d %s", verb->status, last_error(verb).text));
-    if (kind == MEMBER_VERB_STATE && !verb->has_output && verb->has_exited && verb->status != 0)
-        report_failure("state-fails ", verb, text_temp("exits with %d", verb->status));
+    if (kind == MEMBER_VERB_STATE && !verb->has_output && verb->has_exited && verb->status != 0) {
+        drain_stderr(verb);
+        sandbox_io_report("state-fails ", text_temp("%d %s", verb->status, last_error(verb).text));
+    }
 
     /* A state command may print once and exit; only one that has printed nothing has failed. */
     if (kind == MEMBER_VERB_STATE && !verb->has_output)

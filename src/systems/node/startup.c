@@ -128,9 +128,11 @@ static uint8_t describe_system(const struct startup *self, bool is_clock_running
     const uint8_t failing =
         first_failing(self, is_state_command_broken(self) ? state_failure_is_permanent
                                                           : state_failure_is_repeated);
-    if (failing != NODE_NONE)
-        text_appendf(out, "; %s's `state` %s", node_name(failing),
-                     self->state_failure[failing].description);
+    if (failing != NODE_NONE) {
+        const struct state_failure *failure = &self->state_failure[failing];
+        text_appendf(out, "; %s's `state` exits with %d%s%s", node_name(failing), failure->status,
+                     failure->error[0] != '\0' ? ": " : "", failure->error);
+    }
     if (is_state_command_broken(self))
         return NODE_NONE;
     if (!set_is_empty(query_without_role(self->host)))

@@ -2,6 +2,7 @@
  * second. */
 #include "systems/node/state_failure.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/macros.h"
@@ -19,7 +20,9 @@ bool state_failure_handle_line(struct state_failure *self, const char *line) {
         return false;
 
     self->count += self->count < PERMANENT_FAILURES;
-    text_copy(self->description, sizeof self->description, line + strlen(prefix));
+    char *error;
+    self->status = (int)strtol(line + strlen(prefix), &error, 10);
+    text_copy(self->error, sizeof self->error, error + (*error == ' '));
     return true;
 }
 
@@ -41,13 +44,10 @@ static bool is_connection_error(const char *error) {
 }
 
 bool state_failure_is_permanent(const struct state_failure *self) {
-    const char *error = strchr(self->description, ':');
-    if (self->count < PERMANENT_FAILURES || error == NULL)
+    if (self->count < PERMANENT_FAILURES || self->error[0] == '\0')
         return false;
 
     /* Statuses 126 and 127 mean that the shell cannot run the command, whatever words its name
      * contains. */
-    const bool is_missing = text_starts_with(self->description, "exits with 126:") ||
-                            text_starts_with(self->description, "exits with 127:");
-    return is_missing || !is_connection_error(error);
+    return self->status == 126 || self->status == 127 || !is_connection_error(self->error);
 }

@@ -83,14 +83,6 @@ static bool is_in_selected_step(const struct dashboard *d, const struct view_lin
     return line->event.seq - 1 >= step->first_event && line->event.seq - 1 <= step->last_event;
 }
 
-/* Formats a time in seconds, "12.345", or from 10000 s on, where that is too long, "2:46:40". */
-static struct short_text format_time(int64_t t_us) {
-    const int64_t ms = time_max(t_us, 0) / US_PER_MS;
-    if (ms >= 10000000)
-        return compact_hours(t_us);
-    return short_format("%d.%03d", (int)(ms / 1000), (int)(ms % 1000));
-}
-
 /* Draws a line from `row` on: time, glyph and wrapped description.  Returns the rows that it
  * takes; with `cells` NULL it only counts them. */
 static int draw_entry(const struct view *view, const struct view_line *line, struct rect rect,
@@ -105,10 +97,12 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
     struct text text = text_local(LINE_BYTES);
     append_line(view, line, &text);
     if (line->repeat_count > 1)
-        text_appendf(&text, "  ×%u, last %s", line->repeat_count, format_time(line->last_us).data);
+        text_appendf(&text, "  ×%u, last %s", line->repeat_count,
+                     compact_bare_timestamp(line->last_us).data);
 
     if (cells != NULL) {
-        draw_text_right(cells, rect, row, TIME_COLS, STYLE_DIM, format_time(line->event.t_us).data);
+        draw_text_right(cells, rect, row, TIME_COLS, STYLE_DIM,
+                        compact_bare_timestamp(line->event.t_us).data);
         cells_put_text(cells, rect, row, TEXT_COL - 2, glyph.style, glyph.symbol);
         draw_wrapped_text(cells, text_area, row, colours_text ? glyph.style : STYLE_PLAIN,
                           text.data);

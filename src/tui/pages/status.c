@@ -55,15 +55,6 @@ static void remove_hidden(const struct dashboard *d, struct strip *strip) {
     }
 }
 
-/* Formats a time to the millisecond, since a step can be that small: "12.345" (with " s" if `unit`
- * is set), or "1:02:03.456" from one hour on. */
-static struct short_text format_exact_time(int64_t us, bool unit) {
-    const int ms = (int)(us / US_PER_MS % 1000);
-    if (us >= 3600 * US_PER_S)
-        return short_format("%s.%03d", compact_hours(us).data, ms);
-    return short_format("%d.%03d%s", (int)(us / US_PER_S), ms, unit ? " s" : "");
-}
-
 static void add_clock(const struct dashboard *d, enum style style, struct strip *strip) {
     const char *glyph = d->playhead->is_playing ? "▸" : "‖";
     const bool past = d->playhead->is_past;
@@ -73,8 +64,8 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
                   touch_is_enabled() ? "" : ", n returns");
     } else if (past) {
         strip_add(strip, 19, STYLE_WARN, "REPLAY %s %s of %s", glyph,
-                  format_exact_time(d->now_us, false).data,
-                  format_exact_time(dashboard_newest_us(d), true).data);
+                  compact_bare_timestamp(d->now_us).data,
+                  compact_timestamp(dashboard_newest_us(d)).data);
     } else if (d->has_ended || d->is_paused) {
         strip_add(strip, 9, STYLE_WARN, d->has_ended ? "over" : "‖ STOPPED");
     }
@@ -87,7 +78,7 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
 
     const bool exact = past || (d->is_paused && !d->has_ended);
     strip_add(strip, 6, style, "%s",
-              (exact ? format_exact_time(d->now_us, true) : compact_clock(d->now_us)).data);
+              (exact ? compact_timestamp(d->now_us) : compact_clock(d->now_us)).data);
 }
 
 /* Adds the disabled rules (naming the first two), unsafe timers and the breakpoint to the title. */

@@ -51,6 +51,7 @@ struct fault_survey {
     const char *procedure_of; /* the row whose procedure applies if this one has none, or NULL */
     const char *clock_jump;   /* a duration such as "90s" */
     bool is_total_outage;     /* no system can stay available, so the row has no failover phase */
+    bool has_delay;           /* between two statements of the injection */
     bool moves_leader;        /* the leader must change */
     bool moves_address;       /* the row needs the setting `movable-addresses` */
 };

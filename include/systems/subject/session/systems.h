@@ -5,6 +5,8 @@
 
 #include <stdint.h>
 
+#include <stdint.h>
+
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -35,10 +37,15 @@ enum err systems_apply_defaults(struct settings *settings, enum setting *bad_set
 enum err systems_check_options(const struct trace_header *header, bool *are_checked,
                                struct err_info *info);
 
-/* What is known of the --config files.  Each buffer holds a string of lines "NAME\tVALUE". */
+struct config_hash {
+    char argument[PROGRAM_BYTES]; /* of --config */
+    uint64_t hash; /* of the contents that the nodes get, with the known secrets masked */
+};
+
+/* What is known of the --config files. */
 struct config_listing {
-    struct buffer settings; /* the adapter's `# file-setting:` lines */
-    struct buffer hashes;   /* of the content of each file, without its secrets */
+    struct buffer settings; /* a string: the adapter's `# file-setting:` lines, "NAME\tVALUE" */
+    struct buffer hashes;   /* a struct config_hash for each file */
 };
 
 /* Fills the zeroed *out.  Returns an error of loading the adapter or of reading a file.  Call

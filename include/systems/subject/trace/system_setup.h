@@ -64,11 +64,10 @@ struct app_control {
     int64_t ended_works; /* bit set of the --works patterns that stopped matching */
 };
 
-/* The part of a system that declares the leader down after a fixed timeout.  Both strings are "" if
- * unknown. */
+/* The part of a system that declares the leader down.  Both strings are "" if unknown. */
 struct failure_detector {
-    char name[NAME_BYTES]; /* such as "Sentinel" */
-    /* The setting that holds the timeout, such as "down-after-milliseconds". */
+    char name[NAME_BYTES]; /* such as "Sentinel"; only if one setting is a fixed timeout */
+    /* The settings that determine its timeout, separated by spaces: "ttl loop_wait". */
     char setting[NAME_BYTES];
 };
 

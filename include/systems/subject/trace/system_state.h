@@ -46,7 +46,6 @@ struct system_state {
     struct node_set system_nodes, client_nodes;
     char leader_role_name[EVENT_WORD_BYTES];
     struct failure_detector detector;
-    char downtime_advice[ADAPTER_ADVICE_BYTES];
     int64_t configured_wait_timeout_us, declared_failover_us;
 
     struct availability store; /* leaders and failovers of a service's lock store */

@@ -188,6 +188,7 @@ class Etcd(System):
     procedures = {"wipe": "rejoin"}
     is_thread_safe = True
     cost = Cost(millicores=100, memory_mib=70, disk_mib=130)
+    detector_timeout = "election-timeout pre-vote"
     advice = Advice(
         downtime="for quicker elections, see `--election-timeout`; "
         "for fewer, see `--pre-vote` [pre-vote!=true]",

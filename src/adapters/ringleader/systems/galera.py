@@ -151,6 +151,7 @@ class Galera(MysqlCluster):
     procedures = {"full-disk": "rejoin"}
     is_thread_safe = True
     cost = Cost(millicores=60, memory_mib=160, disk_mib=60)
+    detector_timeout = "evs.suspect_timeout"
     advice = Advice(
         downtime="to drop a silent member sooner, see `evs.suspect_timeout`",
         no_majority="add a member or an arbiter",

@@ -154,6 +154,7 @@ class Keepalived(VirtualIpSystem):
     manager_pattern = "--dont-fork"
     is_thread_safe = True
     cost = Cost(millicores=25, memory_mib=50, disk_mib=1)
+    detector_timeout = "advert_int"
     advice = Advice(
         downtime="for a quicker failover, see `advert_int`",
         app_blocked=APP_BLOCKED,

@@ -176,6 +176,7 @@ class Kubernetes(System):
     stores_data = False  # the schedulers are stateless, and the API server does not fail over
     is_thread_safe = True
     cost = Cost(millicores=85, memory_mib=180, disk_mib=50)
+    detector_timeout = "leader-elect-lease-duration"
     advice = Advice(
         split_brain="a lower `--leader-elect-renew-deadline` shortens it, but no setting prevents "
         "it",

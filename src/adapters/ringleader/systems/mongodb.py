@@ -159,6 +159,7 @@ class Mongodb(System):
     ports = {PORT: "mongodb"}
     server_pattern = f"mongod --config={CONFIG}"
     cost = Cost(millicores=110, memory_mib=290, disk_mib=210)
+    detector_timeout = "electionTimeoutMillis"
     advice = Advice(
         lost_writes="use the write concern `w=majority` [w!=majority|]; "
         "use the write concern `w=majority` [w=] [defaultWriteConcern!=majority]; "

@@ -244,6 +244,7 @@ class Mysql(MysqlCluster):
     procedures = {"kill-all": "restart-group", "wipe": "provision"}
     is_thread_safe = True
     cost = Cost(millicores=115, memory_mib=675, disk_mib=150)
+    detector_timeout = EXPEL_TIMEOUT
     advice = Advice(
         downtime=f"for a quicker failover, see `{EXPEL_TIMEOUT}`",
         no_majority="add a member",

@@ -248,6 +248,7 @@ class Pacemaker(VirtualIpSystem):
     needs_root = True
     has_fencing = True
     cost = Cost(millicores=55, memory_mib=195, disk_mib=1)
+    detector_timeout = "totem.token"
     advice = Advice(
         split_brain="use fencing, with `stonith-enabled` [stonith-enabled!=true|yes|on|1]",
         downtime="for a quicker failover, see `totem.token`",

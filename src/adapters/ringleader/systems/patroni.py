@@ -238,6 +238,7 @@ class Patroni(PostgresCluster):
     proxy = Proxy(PORT, http_check("/primary"), API_PORT, check_pattern=PROXY_CHECK)
     is_thread_safe = True
     cost = Cost(millicores=85, memory_mib=135, disk_mib=150)
+    detector_timeout = "ttl loop_wait"
     advice = replace(
         PostgresCluster.advice,
         lost_writes="see `synchronous_mode` [synchronous_mode=false|off|]; "

@@ -192,6 +192,7 @@ class RabbitMQ(System):
     client_timeout_s = 2
     procedures = {"wipe": "replace"}
     cost = Cost(millicores=180, memory_mib=195, disk_mib=1)
+    detector_timeout = f"{POLL_INTERVAL} net_ticktime"
     advice = Advice(
         downtime=f"for a quicker failover, see `{POLL_INTERVAL}` and `net_ticktime`",
         no_majority="add a member",

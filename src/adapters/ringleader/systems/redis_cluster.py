@@ -112,6 +112,7 @@ class RedisCluster(RedisBase):
     procedures = {"wipe": "join"}
     is_thread_safe = True
     cost = Cost(millicores=25, memory_mib=45, disk_mib=1)
+    detector_timeout = "cluster-node-timeout"
     advice = replace(
         RedisBase.advice,
         lost_writes=f"see `cluster-node-timeout`; {RedisBase.advice.lost_writes}",

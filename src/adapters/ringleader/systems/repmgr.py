@@ -209,6 +209,7 @@ class Repmgr(PostgresCluster):
     }
     is_thread_safe = True
     cost = Cost(millicores=60, memory_mib=95, disk_mib=30)
+    detector_timeout = "reconnect_attempts reconnect_interval"
     advice = replace(
         PostgresCluster.advice,
         lost_writes="see `synchronous_standby_names` [synchronous_standby_names=]",

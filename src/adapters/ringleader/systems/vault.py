@@ -297,6 +297,7 @@ class Vault(System):
     has_lookup = True
     is_thread_safe = True
     cost = Cost(millicores=60, memory_mib=175, disk_mib=1)
+    detector_timeout = "performance_multiplier session_ttl lock_timeout"
     advice = Advice(
         downtime="for a quicker failover, see `performance_multiplier`, or the storage's "
         "`session_ttl` or `lock_timeout`",

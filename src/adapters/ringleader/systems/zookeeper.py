@@ -269,6 +269,7 @@ class ZooKeeper(System):
     client_timeout_s = 2
     has_lookup = True
     cost = Cost(millicores=110, memory_mib=115, disk_mib=1)
+    detector_timeout = "tickTime syncLimit"
     advice = Advice(
         downtime="for a quicker failover, see `tickTime` and `syncLimit`",
         no_majority="add a member",

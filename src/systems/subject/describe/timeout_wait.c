@@ -33,7 +33,8 @@ static bool is_waiting(const struct state *state, int64_t now_us) {
 /* Returns the failure detector's timeout as all running servers reported it, or 0. */
 static int64_t detector_timeout_us(const struct system_state *system) {
     struct server_setting setting;
-    if (server_settings_differ(&system->settings, system->detector.setting))
+    if (system->detector.name[0] == '\0' ||
+        server_settings_differ(&system->settings, system->detector.setting))
         return 0;
 
     for (const char *at = system->settings.lines[SOURCE_REPORTED];
@@ -51,14 +52,14 @@ static int64_t detector_timeout_us(const struct system_state *system) {
     return 0;
 }
 
-/* Lists the reported settings that the adapter's advice on downtime refers to. */
+/* Lists the reported settings that determine how long the detection takes. */
 static bool describe_settings(const struct system_state *system, struct text *out) {
+    const char *listed = text_temp(" %s ", system->detector.setting);
     for (enum setting_source source = 0; source <= SOURCE_CONFIGURED; source++) {
         struct server_setting setting;
         for (const char *at = system->settings.lines[source];
              server_settings_next(&at, &setting);) {
-            if (strstr(system->downtime_advice, text_temp("`%s`", setting.name)) == NULL &&
-                strstr(system->downtime_advice, text_temp("`--%s`", setting.name)) == NULL)
+            if (strstr(listed, text_temp(" %s ", setting.name)) == NULL)
                 continue;
 
             text_appendf(out, "%s%s=%s", out->length > 0 ? ", " : "the wait depends on ",
@@ -86,12 +87,11 @@ bool timeout_wait_describe(const struct state *state, int64_t now_us, struct tex
     if (left_us <= 0)
         return false;
 
-    text_appendf(out, "%s waits %s s (%s): ",
-                 system->detector.name[0] != '\0' ? system->detector.name : "the cluster",
+    text_appendf(out, "%s waits %s s (%s): ", system->detector.name,
                  short_decimal(timeout_us, US_PER_S).data, system->detector.setting);
     if (left_us < US_PER_S)
         text_append(out, "almost over");
     else
-        text_appendf(out, "about %lld s left", (long long)((left_us / (US_PER_S / 2) + 1) / 2));
+        text_appendf(out, "about %s left", short_whole_seconds(left_us).data);
     return true;
 }

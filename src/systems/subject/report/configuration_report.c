@@ -177,16 +177,25 @@ void configuration_describe_plan(const struct trace_header *header, struct text 
     describe_changes(&setup->changes, out);
 }
 
+static bool is_reported(const struct server_settings *settings,
+                        const struct server_setting *wanted) {
+    struct server_setting setting;
+    for (const char *at = settings->lines[SOURCE_REPORTED]; server_settings_next(&at, &setting);) {
+        if (text_equal(setting.name, wanted->name) && text_equal(setting.value, wanted->value))
+            return true;
+    }
+
+    return false;
+}
+
 /* Appends the settings from `source` that have the same value on all nodes. */
 static void describe_common(const struct server_settings *settings, enum setting_source source,
                             const char *heading, struct text *out) {
     const char *separator = heading;
     struct server_setting setting;
     for (const char *at = settings->lines[source]; server_settings_next(&at, &setting);) {
-        const char *as_read = text_temp("\t%s=%s\n", setting.name, setting.value);
         if (server_settings_differ(settings, setting.name) ||
-            (source != SOURCE_REPORTED &&
-             strstr(settings->lines[SOURCE_REPORTED], as_read) != NULL))
+            (source != SOURCE_REPORTED && is_reported(settings, &setting)))
             continue;
 
         text_appendf(out, "%s %s=%s", separator, setting.name, setting.value);

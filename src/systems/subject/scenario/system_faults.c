@@ -99,7 +99,8 @@ const struct fault_template sandbox_faults[] = {
     { "clock-failover", "clock others -90s\n+1P kill leader", "revive all",
       .traits = TRAIT_NOT_RANDOM,
       SURVEY("Followers' clocks jump 90 s back; the leader loses power.",
-             .expected_impact = IMPACT_CLOCKS_STEPPED, .priority = PRIORITY_LONG) },
+             .expected_impact = IMPACT_CLOCKS_STEPPED, .priority = PRIORITY_LONG,
+             .has_delay = true) },
 
     /* Service faults, ordered by how many bugs they find. */
     { SURVEY_NO_FAULT, "", "", .traits = TRAIT_NOT_RANDOM,

@@ -573,14 +573,17 @@ static enum err run_version_verb(const struct adapter_file *file, const char *mo
                         install[0] != '\0' ? "; to install it: " : "", install);
 }
 
-/* Appends a node's version to setup->system unless it is already there.  A second line is the
- * version of `upgrade-to`. */
-static void add_version(const char *lines, struct system_setup *setup) {
+/* Appends the version of node `index` to setup->system_version unless an earlier node has it.
+ * replies[0, index] are the nodes' replies, whose second line is the version of `upgrade-to`. */
+static void add_version(const char *const *replies, int index, struct system_setup *setup) {
+    const char *lines = replies[index];
     const size_t length = strcspn(lines, "\n"), known = strlen(setup->system_version);
-    const char *version = text_temp("%.*s", (int)length, lines);
-    if (strstr(text_temp("%s and ", setup->system_version), text_temp("%s and ", version)) == NULL)
-        text_format(setup->system_version + known, sizeof setup->system_version - known, "%s%s",
-                    known > 0 ? " and " : "", version);
+    bool is_new = true;
+    for (int i = 0; i < index; i++)
+        is_new &= strcspn(replies[i], "\n") != length || memcmp(replies[i], lines, length) != 0;
+    if (is_new)
+        text_format(setup->system_version + known, sizeof setup->system_version - known, "%s%.*s",
+                    known > 0 ? " and " : "", (int)length, lines);
 
     const char *second = lines + length + strspn(lines + length, "\n");
     if (action_is_listed(setup->actions, VERB_UPGRADE) && setup->upgrade_version[0] == '\0')
@@ -593,7 +596,8 @@ enum err adapter_file_query_version(const struct adapter_file *file, struct node
     struct system_setup *setup = programs_setup(programs);
     setup->system_version[0] = setup->upgrade_version[0] = '\0';
 
-    while (!set_is_empty(nodes)) {
+    const char *replies[NODES_MAX];
+    for (int i = 0; !set_is_empty(nodes); i++) {
         struct text node_options = text_local(PROGRAM_BYTES);
         scoped_options_append_for_node(file->options, set_pop(&nodes), &node_options);
         if (strstr(node_options.data, "upgrade-to=") != NULL)
@@ -603,12 +607,11 @@ enum err adapter_file_query_version(const struct adapter_file *file, struct node
         /* Nodes that run the same programs share one cached call. */
         const bool has_own_programs =
             file->is_class && strstr(node_options.data, "programs=") != NULL;
-        const char *lines;
         const enum err err =
-            run_version_verb(file, has_own_programs ? node_options.data : "", &lines, info);
+            run_version_verb(file, has_own_programs ? node_options.data : "", &replies[i], info);
         if (err != ERR_NONE)
             return err;
-        add_version(lines, setup);
+        add_version(replies, i, setup);
     }
 
     text_copy(setup->title, sizeof setup->title, adapter_file_value(file, "system"));

@@ -92,8 +92,8 @@ static const struct reference_row script_keys[] = {
       "Extends deadlines by up to this while a node's role is `backoff`." },
     { "overlap", "DUR [DUR]", "How long two leaders may be active at once." },
     { "timeouts", "default", "The adapter has no short timeouts." },
-    { "detector", "NAME", "What detects a failure, for the dashboard's countdown." },
-    { "detector-timeout", "NAME", "The setting, of the verb `settings`, that has its timeout." },
+    { "detector", "NAME", "What detects a failure after one fixed timeout, for a countdown." },
+    { "detector-timeout", "NAME...", "The `settings` that determine the wait, for the dashboard." },
 
     { "nodes", "N", "The default number of nodes; otherwise 3." },
     { "minimum-nodes", "N", "The fewest that can fail over; otherwise the value of `nodes`." },

@@ -2,7 +2,6 @@
 #include "systems/subject/session/config_files.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,6 +18,7 @@
 #include "runtime/program/redact.h"
 #include "runtime/session/programs.h"
 #include "runtime/threads/memory.h"
+#include "systems/subject/session/systems.h"
 #include "systems/subject/session/text_cache.h"
 #include "systems/subject/trace/configuration.h"
 
@@ -138,10 +138,11 @@ enum err config_files_hash(const char *paths, const char *home, struct buffer *o
         char *masked = xstrdup(contents);
 
         redact_in_place(masked, strlen(masked));
-        const struct short_text hash = short_format("\t%016" PRIx64, hash_string(masked));
+        struct config_hash file = { .hash = hash_string(masked) };
         free(masked);
-        buffer_add(out, argument, strcspn(argument, "\n"));
-        buffer_add_line(out, hash.data, strlen(hash.data));
+        text_format(file.argument, sizeof file.argument, "%.*s", (int)strcspn(argument, "\n"),
+                    argument);
+        buffer_add(out, &file, sizeof file);
     }
 
     return ERR_NONE;

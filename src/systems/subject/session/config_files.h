@@ -16,7 +16,6 @@
 enum err config_files_copy(const char *paths, const char *home, char out[CONFIG_FILES_BYTES],
                            struct err_info *info);
 
-/* Appends a line "ARGUMENT\tHASH" to *out for each line of `paths`.  The hash is of the contents
- * that the nodes get, with the known secrets masked.  Errors: ERR_USAGE. */
+/* Appends a struct config_hash to *out for each line of `paths`.  Errors: ERR_USAGE. */
 enum err config_files_hash(const char *paths, const char *home, struct buffer *out,
                            struct err_info *info);

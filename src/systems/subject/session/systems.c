@@ -608,7 +608,6 @@ enum err systems_list_config(const struct trace_header *header, struct config_li
     for (const char *line; (line = adapter_file_next_value(&at, "file-setting")) != NULL;)
         buffer_add_line(&out->settings, line, strlen(line));
     buffer_add(&out->settings, "", 1);
-    buffer_add(&out->hashes, "", 1);
     return ERR_NONE;
 }
 

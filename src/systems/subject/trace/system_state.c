@@ -45,8 +45,6 @@ static void init_system(struct state *state, const struct trace_header *header) 
     text_copy(system->leader_role_name, sizeof system->leader_role_name,
               header_leader_role_name(header));
     system->detector = system_setup(header)->detector;
-    text_copy(system->downtime_advice, sizeof system->downtime_advice,
-              system_setup(header)->advice[ADVICE_DOWNTIME]);
     system->configured_wait_timeout_us = system_setup(header)->configured_wait_timeout_us;
     system->declared_failover_us = system_setup(header)->declared_failover_us;
     failovers_init(&system->store.failovers, header_is_multi_primary(header));
