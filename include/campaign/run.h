@@ -42,7 +42,6 @@ struct run_spec {
      * caller decides when to end. */
     bool observes_last_fault;
     bool skips_member_check; /* the caller checks the health of the cluster members itself */
-    uint32_t speed_permille; /* speed of the cluster's clock */
     /* Bit set of properties that must be checked; see unchecked_any_required(). */
     uint64_t required_properties;
     uint32_t allowed_violations; /* bit set of properties whose violations do not fail the run */

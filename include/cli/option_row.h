@@ -8,6 +8,7 @@
 
 #include "core/base/macros.h"
 #include "core/base/text.h"
+#include "core/base/topic.h"
 #include "core/scenario/setting.h"
 #include "report/option_needs.h"
 
@@ -34,8 +35,9 @@ struct option_row {
     const char *argument; /* placeholder in --help, "" for a flag; shells complete FILE and DIR */
     const char *help;     /* NULL: --help lists the choices */
     enum option_type type;
-    char letter;     /* short option, or 0 */
-    bool is_setting; /* given as `--set NAME=VALUE`, and listed by `list settings` */
+    char letter;            /* short option, or 0 */
+    bool is_setting;        /* given as `--set NAME=VALUE` */
+    struct listing listing; /* in `list settings`; only for is_setting and TAKES_SETTING */
     uint64_t min, max;
     const char *const *choices; /* NULL-terminated */
     /* Alternative to `choices`: returns choice `i`, or NULL past the last choice. */
@@ -78,10 +80,6 @@ enum { JOBS_MAX = 256 };
     { "require", "P", \
       "exit with 3 unless property P (or `all`) was checked", \
       TAKES_PROPERTIES, .choice_at = property_choice, .needs = NEEDS(TRACES) }
-#define SPEED_OPTION \
-    { "speed", "X", \
-      "cluster clock speed, " STRINGIFY(SPEED_MIN) " to " STRINGIFY(SPEED_MAX), \
-      TAKES_SPEED, .needs = NEEDS(SIMULATED) | NEEDS(THREADS) }
 #define SCENARIO_OPTION \
     { "scenario", "LINES", .help = "run an inline scenario: 'nodes 3; 2s kill leader'" }
 #define REPORT_OPTION \
@@ -105,6 +103,8 @@ static_assert((int)SETTING_CHOICES_MAX <= (int)OPTION_CHOICES_MAX, "a setting is
 
 /* Returns the row's prefix on the command line: "--" or "--set ". */
 const char *option_row_prefix(const struct option_row *row);
+/* Appends "-n, --nodes N" or "--set lease=DUR". */
+void option_row_append_syntax(const struct option_row *row, struct text *out);
 /* Returns choice `i` of `row`, or NULL past the last choice. */
 const char *option_row_choice(const struct option_row *row, int i);
 /* Stores the allowed values of an option or setting in `choices`, and returns their number. */

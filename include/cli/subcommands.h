@@ -15,6 +15,7 @@ enum operand_trait {
     OPERANDS_FILES = 1 << 3,     /* the shell completes file names */
     OPERANDS_SCENARIOS = 1 << 4, /* an operand may name a scenario */
     OPERANDS_STDIN = 1 << 5,     /* the default is "-" if stdin has input */
+    OPERANDS_TWO = 1 << 6,       /* at most two */
 };
 
 enum { EXIT_WRAPPER_FAILED = 125 }; /* as for timeout(1) and env(1) */
@@ -42,6 +43,8 @@ struct subcommand {
     /* Gets the allowed operand value number `nth` (from 0) and its description.  Returns false past
      * the last value.  May be NULL. */
     bool (*operand_choice)(int nth, const char **word, const char **help);
+    /* Likewise for the operand after `first`.  If NULL, operand_choice applies to all operands. */
+    bool (*second_operand_choice)(const char *first, int nth, const char **word, const char **help);
     /* Sets the defaults that differ for this command.  May be NULL. */
     void (*override_defaults)(struct settings *out);
     /* Returns the exit code. */

@@ -13,14 +13,12 @@
     X(REAL_CLUSTER, "is only for a real system or a service")                                      \
     X(PROGRAM, "needs a program for the nodes: ringleader ... -- PROGRAM")                         \
     X(ELECTION, "is only for the built-in election")                                               \
-    X(THREADS, "needs --engine threads: without a screen, the simulator does not wait")            \
     X(PARALLEL, "needs runs that can be parallel: of real systems, or --engine sim with --seeds")  \
     X(MODEL, "is for the model checker, which this test does not use")                             \
     X(RANDOM, "is for random faults, which this test does not use")                                \
     X(TIMED_RUNS, "is for scenarios and random faults, which this test does not use")              \
     X(SEARCH, "is for random faults and the model checker, which this test does not use")          \
     X(RANDOM_OR_PROGRAM, "has no effect on the model check of the built-in election")              \
-    X(LINK_CUT, "is for the fault link-cut, which this survey does not include")                   \
     X(FILES, "cannot be combined with --line")                                                     \
     X(TRACES, "is only for traces")                                                                \
     X(LOGS, "is only for log files")                                                               \

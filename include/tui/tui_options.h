@@ -27,13 +27,12 @@ struct tui_options {
     /* Initial position. */
     bool has_at;
     int64_t at_us;
-    const char *view; /* name of the initial page */
 
     /* Appearance. */
     int cols, rows; /* 0: the terminal's size */
     bool has_theme;
     enum theme theme;
-    bool no_color, ascii;
+    bool ascii;
 
     /* Behaviour. */
     bool has_speed;

@@ -282,8 +282,6 @@ static enum err open_session(struct session *session, const struct run_spec *spe
     session->monitor.strict_liveness = requires_liveness(spec->required_properties);
     session->monitor.expected_violations |= spec->allowed_violations;
     session->monitor.state.skips_messages = spec->skips_messages;
-    if (spec->speed_permille != 0)
-        engine_set_speed(&session->engine, spec->speed_permille, TIME_NEVER, 0);
     if (spec->trace_path == NULL)
         return ERR_NONE;
 

@@ -90,7 +90,6 @@ struct reporter_request options_reporter(const struct options *options) {
 struct run_spec options_run_spec(const struct options *options) {
     return (struct run_spec){
         .required_properties = options_choice_bits(options, "require", 0),
-        .speed_permille = (uint32_t)options_value(options, "speed").speed_permille,
         .overwrite = options_overwrite_policy(options),
         .collects_details = true,
     };

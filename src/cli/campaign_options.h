@@ -29,5 +29,5 @@ struct campaign_limits options_limits(const struct options *options);
  * and --force. */
 struct reporter_request options_reporter(const struct options *options);
 
-/* Returns a run spec from --require, --speed and --force.  The caller fills in the header. */
+/* Returns a run spec from --require and --force.  The caller fills in the header. */
 struct run_spec options_run_spec(const struct options *options);

@@ -8,7 +8,6 @@
 #include "cli/subcommands.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/subject_session.h"
-#include "tui/reference.h"
 #include "tui/themes.h"
 #include "tui/tui_main.h"
 #include "core/base/macros.h"
@@ -23,26 +22,27 @@ static const struct option_row dashboard_options[] = {
     { "headless", "", .help = "run without the dashboard; takes the options of `run`" },
     SCENARIO_OPTION,
     { "at", "DUR", "start at this cluster time, such as 1.5s", .type = TAKES_DURATION },
-    { "view", "PAGE", NULL, TAKES_CHOICE, .choice_at = reference_view_name },
     { "compare", "CLUSTER", .help = "show a second cluster: settings, a program or a system" },
     { "readonly", "", .help = "disable the keys that change the cluster" },
     { "trace", "FILE", "write all events to FILE", .needs = NEEDS(NEW_RUN) },
     { "keep", "DIR", "save a real system's node logs in DIR/NAME-logs",
       .needs = NEEDS(NEW_RUN) | NEEDS(REAL_CLUSTER) },
     { "memory", "SIZE", "memory limit for the history, such as 512M or 4G", TAKES_BYTES,
-      .is_setting = true, .default_value = STRINGIFY(HISTORY_DEFAULT_MIB) "M" },
+      .is_setting = true, .listing = TOPIC(DASHBOARD),
+      .default_value = STRINGIFY(HISTORY_DEFAULT_MIB) "M" },
     {},
 };
 
 static const struct option_row shared_options[] = {
-    SPEED_OPTION,
+    { "speed", "X", "cluster clock speed, " STRINGIFY(SPEED_MIN) " to " STRINGIFY(SPEED_MAX),
+      TAKES_SPEED, .needs = NEEDS(SIMULATED) },
     { "keys", "FILE", .help = "read key presses from FILE (ringleader help scripts)" },
     { "no-terminal", "", "run --keys without a terminal", .requires_one_of = WORD_LIST("keys") },
     { "record", "FILE", .help = "record the screen as an asciicast" },
     FORCE_OPTION,
     { "progress", "FILE",
       "file that records finished lessons (default ~/.local/state/ringleader/done)",
-      .is_setting = true },
+      .is_setting = true, .listing = TOPIC(DASHBOARD) },
     {},
 };
 
@@ -53,10 +53,8 @@ static const struct option_row screen_options[] = {
       "screen size, up to " SIZE_TEXT(SCREEN_COLS_MAX, SCREEN_ROWS_MAX) " (default " SIZE_TEXT(
           SCREEN_COLS, SCREEN_ROWS) ", or the terminal's)",
       .type = TAKES_SIZE },
-    { "no-color", "", .help = "disable colours (same as NO_COLOR)" },
     { "ascii", "", .help = "use only ASCII characters" },
-    { "theme", "NAME", NULL, TAKES_CHOICE, .choices = theme_names, .default_value = "neutral",
-      .conflicts_with = "no-color" },
+    { "theme", "NAME", NULL, TAKES_CHOICE, .choices = theme_names, .default_value = "neutral" },
     {},
 };
 

@@ -40,7 +40,6 @@ static const struct option_row run_options[] = {
     { "dry-run", "", .help = "validate the scenarios without running them" },
     CLUSTER_JOBS_OPTION,
     SHARD_OPTION,
-    SPEED_OPTION,
     REQUIRE_OPTION,
     RESULTS_FORMAT_OPTION,
     REPORT_OPTION,
@@ -273,8 +272,7 @@ static unsigned unmet_needs(const struct options *options, const struct scenario
 
     for (int i = 0; i < count; i++) {
         const struct trace_header *header = &rows[i].spec.header;
-        unmet |= options_unmet_needs(options, header->subject) |
-                 UNMET_UNLESS(THREADS, header->engine == ENGINE_THREADS);
+        unmet |= options_unmet_needs(options, header->subject);
     }
 
     return unmet;

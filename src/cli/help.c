@@ -9,45 +9,21 @@
 #include "cli/options.h"
 #include "cli/pager.h"
 #include "cli/subcommands.h"
+#include "cli/topic_list.h"
 #include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/base/text.h"
-#include "core/election/quorum.h"
 #include "core/election/rules.h"
-#include "core/scenario/condition.h"
 #include "core/scenario/setting.h"
-#include "core/scenario/statement.h"
-#include "core/scenario/subject_scenario.h"
 #include "core/trace/property.h"
-#include "core/trace/subject_trace.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/manual.h"
 #include "runtime/io/print.h"
-#include "core/election/timers.h"
 #include "tui/reference.h"
 
 enum { COMMAND_COLUMNS = 13, OPTION_COLUMNS = 21, DESCRIPTION_COLUMNS = 57 };
 
 /* ---- lists ---- */
-
-void help_print_statements(struct manual *out) {
-    manual_print_paragraphs(out, help_text("statements"));
-    manual_print_heading(out, "Statements");
-    manual_print_row(out, "name WORD", setting_info_of(SETTING_NAME)->help);
-    manual_print_row(out, "program NAME", setting_info_of(SETTING_PROGRAM)->help);
-
-    const struct command_info *command;
-    for (int i = 0; (command = subjects_command_at(i)) != NULL; i++)
-        manual_print_row(out, command->syntax, command->help);
-    for (int i = 0; statement_help[i][0] != NULL; i++)
-        manual_print_row(out, statement_help[i][0], statement_help[i][1]);
-
-    const struct condition_info *condition;
-    for (int i = 0; (condition = subjects_condition_at(i)) != NULL; i++)
-        manual_print_row(out, condition->syntax, text_temp("CONDITION: %s", condition->help));
-    for (int i = 0; statement_context_help[i][0] != NULL; i++)
-        manual_print_row(out, statement_context_help[i][0], statement_context_help[i][1]);
-}
 
 void help_print_properties(struct manual *out) {
     for (enum property i = 0; i < property_count_in_use(); i++)
@@ -63,84 +39,15 @@ void help_print_rules(struct manual *out) {
     }
 }
 
-/* Appends "-n, --nodes N" or "--set lease=DUR". */
-static void append_syntax(const struct option_row *row, struct text *out) {
-    if (row->letter != '\0')
-        text_appendf(out, "-%c, ", row->letter);
-    text_appendf(out, "%s%s", option_row_prefix(row), row->name);
-    if (row->argument[0] != '\0')
-        text_appendf(out, "%c%s", row->is_setting ? '=' : ' ', row->argument);
-}
-
-/* Prints one option.  `command` may be NULL, as in option_help_append(). */
 static void print_option(struct manual *out, const struct subcommand *command,
                          const struct option_row *row) {
     struct text name = text_local(60), help = text_local(OPTION_HELP_BYTES);
-    append_syntax(row, &name);
+    option_row_append_syntax(row, &name);
     option_help_append(command, row, &help);
 
     /* Omit a long default; `list settings` shows it. */
-    const bool is_too_long =
-        command != NULL && row->type == TAKES_SETTING && help.length > DESCRIPTION_COLUMNS;
+    const bool is_too_long = row->type == TAKES_SETTING && help.length > DESCRIPTION_COLUMNS;
     manual_print_row(out, name.data, is_too_long ? row->help : help.data);
-}
-
-static const char *heading_of(enum setting setting) {
-    if ((SETTINGS_BUILT_IN_ONLY >> setting & 1) != 0)
-        return "For the built-in election";
-    if ((SETTINGS_PROGRAMS_ONLY >> setting & 1) != 0)
-        return "For your own program (ringleader help nodes)";
-    return setting_info_of(setting)->heading != NULL ? setting_info_of(setting)->heading
-                                                     : "General";
-}
-
-static void print_run_settings(struct manual *out) {
-    uint64_t remaining = ALL_SETTINGS;
-    for (enum setting first = 0; first < settings_count(); first++) {
-        if ((remaining >> first & 1) == 0)
-            continue;
-
-        manual_print_heading(out, heading_of(first));
-        for (enum setting i = first; i < settings_count(); i++) {
-            if ((remaining >> i & 1) != 0 && text_equal(heading_of(i), heading_of(first))) {
-                print_option(out, NULL, option_of_setting(i));
-                remaining &= ~(UINT64_C(1) << i);
-            }
-        }
-    }
-}
-
-static void print_command_settings(struct manual *out, const struct subcommand *command) {
-    const struct option_row *rows[OPTIONS_MAX];
-    int listed = 0;
-    for (int i = 0, count = subcommand_get_options(command, rows); i < count; i++) {
-        if (!rows[i]->is_setting || rows[i]->type == TAKES_SETTING)
-            continue;
-
-        if (listed++ == 0)
-            manual_print_heading(out, command == &cmd_dashboard
-                                          ? "For the dashboard"
-                                          : text_temp("For `%s`", command->name));
-        print_option(out, command, rows[i]);
-    }
-}
-
-void help_print_settings(struct manual *out) {
-    manual_print_paragraphs(
-        out,
-        "One --set accepts several settings: --set lease=2s,unsafe. DUR is " DURATION_SYNTAX ".\n");
-    print_run_settings(out);
-    for (int i = 0; command_set.list[i] != NULL; i++)
-        print_command_settings(out, command_set.list[i]);
-
-    manual_print_heading(out, "POLICY: the votes that a leader needs");
-    for (enum quorum_policy i = 0; i < QUORUM_COUNT; i++)
-        manual_print_row(out, quorum_table[i].name, quorum_table[i].help);
-
-    manual_print_heading(out, "Timer constraints (R is one round of the ring)");
-#define X(symbol, formula, why) manual_print_row(out, formula, why);
-    TIMER_INEQUALITIES(X)
-#undef X
 }
 
 /* ---- --help ---- */
@@ -153,7 +60,7 @@ static const struct brief_group {
     { "As in `run`: ", "" }, /* the dashboard's settings */
     { "Your own election (ringleader help embedded): ", " state client works begins ends names " },
     { "Your own service (ringleader help locks): ", " store store-nodes every lease " },
-    { "Display: ", " size no-color ascii theme " },
+    { "Display: ", " size ascii theme " },
     { "Also: ", " force help version " },
 };
 
@@ -311,9 +218,9 @@ void help_print_reference(struct manual *out) {
         print_reference(out, command_set.list[i]);
 
     fputs("\n# SETTINGS\n", out->out);
-    help_print_settings(out);
+    topic_list_print(&settings_list, ALL_TOPICS, out);
     fputs("\n# SCENARIOS\n", out->out);
-    help_print_statements(out);
+    topic_list_print(&statements_list, ALL_TOPICS, out);
     fputs("\n# FAULTS\n", out->out);
     help_print_faults(out);
     fputs("\n# KEYS\n", out->out);

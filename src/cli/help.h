@@ -13,12 +13,8 @@ void help_print_contents(struct manual *out);
 /* Prints all commands, statements, keys and exit codes, as Markdown. */
 void help_print_reference(struct manual *out);
 
-/* Prints all settings with their defaults, grouped by what they apply to. */
-void help_print_settings(struct manual *out);
 void help_print_properties(struct manual *out);
 /* Prints the rows of `survey`, grouped by subject.  Requires command_set.get_fault. */
 void help_print_faults(struct manual *out);
 /* Prints the election rules that --break can disable. */
 void help_print_rules(struct manual *out);
-/* Prints the statements of the scenario language. */
-void help_print_statements(struct manual *out);

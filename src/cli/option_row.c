@@ -15,6 +15,14 @@ const char *option_row_prefix(const struct option_row *row) {
     return row->is_setting ? "--set " : "--";
 }
 
+void option_row_append_syntax(const struct option_row *row, struct text *out) {
+    if (row->letter != '\0')
+        text_appendf(out, "-%c, ", row->letter);
+    text_appendf(out, "%s%s", option_row_prefix(row), row->name);
+    if (row->argument[0] != '\0')
+        text_appendf(out, "%c%s", row->is_setting ? '=' : ' ', row->argument);
+}
+
 const char *option_row_choice(const struct option_row *row, int i) {
     if (row->choice_at != NULL)
         return row->choice_at(i);

@@ -81,13 +81,11 @@ struct tui_options options_tui(const struct options *self) {
 
         .has_at = options_has(self, "at"),
         .at_us = options_duration_us(self, "at", 0),
-        .view = options_text(self, "view"),
 
         .cols = (int)size.columns,
         .rows = (int)size.rows,
         .has_theme = options_has(self, "theme"),
         .theme = (enum theme)options_value(self, "theme").choice_index,
-        .no_color = options_has(self, "no-color"),
         .ascii = options_has(self, "ascii"),
 
         .has_speed = options_has(self, "speed"),

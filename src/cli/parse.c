@@ -726,7 +726,9 @@ static enum err check_operands(struct options *self, const struct subcommand *co
     static char dash[] = "-", *const only_stdin[] = { dash };
     const char *syntax = command->operands, *blank = syntax[0] != '\0' ? " " : "";
     const unsigned traits = command->operand_traits;
-    const int operands_max = (traits & OPERANDS_MANY) != 0 ? INT_MAX : (traits & OPERANDS_ONE) != 0;
+    const int operands_max = (traits & OPERANDS_MANY) != 0  ? INT_MAX
+                             : (traits & OPERANDS_TWO) != 0 ? 2
+                                                            : (traits & OPERANDS_ONE) != 0;
     struct stat input;
 
     /* `journalctl | ringleader explain` */

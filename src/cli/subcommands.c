@@ -48,10 +48,14 @@ const struct option_row *option_of_setting(enum setting setting) {
     static struct option_row options[SETTINGS_MAX];
     if (options[setting].name == NULL) {
         const struct setting_info *row = setting_info_of(setting);
-        options[setting] =
-            (struct option_row){ row->name,     row->argument,      row->help,
-                                 TAKES_SETTING, row->option_letter, .is_setting = !row->is_option,
-                                 .min = setting };
+        options[setting] = (struct option_row){ row->name,
+                                                row->argument,
+                                                row->help,
+                                                TAKES_SETTING,
+                                                row->option_letter,
+                                                .is_setting = !row->is_option,
+                                                .listing = row->listing,
+                                                .min = setting };
         options[setting].is_repeatable = setting_is_repeatable(setting);
     }
 

@@ -122,8 +122,7 @@ static const char *effect_on_nodes(const struct command *command) {
     case COMMAND_ISOLATE:
         return "could no longer reach any other node";
     case COMMAND_UNPLUG:
-        return command->is_ifdown ? "had the network interface taken down"
-                                  : "lost the network, as when a cable is pulled";
+        return "lost the network, as when a cable is pulled";
     case COMMAND_PLUG:
         return "had the network cable reconnected";
     case COMMAND_DRIFT:

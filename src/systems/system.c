@@ -968,8 +968,7 @@ static struct system *new_system(const struct trace_header *header,
     self->fencing.host = &self->host;
     self->backups.host = &self->host;
     self->logs.host = &self->host;
-    virtual_network_init(&self->network, &self->host, &self->impacts,
-                         &self->members.resolver.addresses);
+    virtual_network_init(&self->network, &self->host, &self->impacts);
     workload_init(&self->workload, &self->members, &self->network, &self->base.sink);
     startup_init(&self->startup, &self->host, &self->actions, &self->workload,
                  self->has_work_patterns ? &self->service : NULL);

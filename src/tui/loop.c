@@ -235,9 +235,7 @@ void loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     /* Later runs keep the user's current theme. */
     if (next->number == 1) {
         d->theme = options->has_theme ? options->theme : THEME_NEUTRAL;
-        if (options->no_color)
-            d->theme = THEME_MONO;
-        d->is_theme_chosen = options->has_theme || d->theme == THEME_MONO;
+        d->is_theme_chosen = options->has_theme;
     }
 
     d->is_ascii = options->ascii;

@@ -7,14 +7,6 @@
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
 
-const char *reference_view_name(int i) {
-    for (const struct page *const *page = dashboard_pages.pages; *page != NULL; page++) {
-        if ((*page)->name != NULL && i-- == 0)
-            return (*page)->name;
-    }
-    return NULL;
-}
-
 void reference_print_keys(struct manual *out) {
     for (const struct page *const *page = dashboard_pages.pages; *page != NULL; page++) {
         const struct key_binding *keys[KEYS_MAX];

@@ -10,17 +10,11 @@
 #include "tui/model/lesson.h"
 #include "tui/model/speed.h"
 #include "tui/tui_options.h"
-#include "tui/widgets/page.h"
 
 enum {
     SLICE_US = 100000, /* maximum delay of a key */
     SLICE_STEPS = 200, /* the same limit in steps, for when real time is simulated */
 };
-
-static void open_view(struct dashboard *d) {
-    if (d->next_run->command_line->view != NULL)
-        page_open_named(d, d->next_run->command_line->view);
-}
 
 void seek_stop(struct dashboard *d) {
     engine_jump(&d->session->engine, d->present_us);
@@ -34,7 +28,6 @@ void seek_stop(struct dashboard *d) {
     speed_apply(d);
     speed_set_paused(d, true);
     status_message_clear(d);
-    open_view(d);
 }
 
 /* Simulates one step.  Returns false when the target is reached. */
@@ -73,6 +66,4 @@ void seek_begin(struct dashboard *d) {
 
     if (d->is_live)
         ingest_events(d);
-    if (first)
-        open_view(d);
 }

@@ -4,8 +4,8 @@
 
 #include "tui/model/dashboard.h"
 
-/* Consumes a run's first events.  In the first run, starts seeking to --at, and opens the page of
- * --view when done.  If a journal replay was requested, starts that replay. */
+/* Consumes a run's first events.  In the first run, starts seeking to --at.  If a journal replay
+ * was requested, starts that replay. */
 void seek_begin(struct dashboard *d);
 /* Seeks for one iteration of the main loop, so that keys stay responsive.  Requires
  * d->is_seeking. */

@@ -173,7 +173,7 @@ def test_a_node_returns_at_a_new_address_and_the_old_one_is_silent(start):
     assert cluster.connect("B", "10.77.0.1", timeout_s=4) == "TimeoutError"  # ARP gives up after 3 s
 
     # The address stays through other faults, and the next one is new again.
-    cluster.do("kill A; revive A; unplug A ifdown; plug A; expect ready within 120s")
+    cluster.do("kill A; revive A; unplug A; plug A; expect ready within 120s")
     wait_for(lambda: cluster.connect("B", "A") == "10.77.1.1")
     assert cluster.do("kill leader; readdress leader; repair")["nodes"][0]["address"] == "10.77.2.1"
 

@@ -196,8 +196,10 @@ def test_a_rolling_restart_holds_each_node_down_for_the_application(cli, hosts, 
 
 @pytest.mark.needs("redis")
 def test_a_fault_counts_only_if_it_had_an_effect(cli):
-    options = "--only link-cut,hung-disk --set links=2,failover=3s -- redis"
+    cli.write("two-links", "link-cut-3 skip\nlink-cut-4 skip\n")
+    options = "--only link-cut,hung-disk --expected two-links --set failover=3s -- redis"
     rows = cli.runs("survey", options, RINGLEADER_ASSUME_QUIET="")
+    del rows["link-cut-3"], rows["link-cut-4"]
 
     assert {name: row.phases()["fault"] for name, row in rows.items()} == {
         "hung-disk": "skipped",

@@ -129,7 +129,6 @@ def test_a_scenario_restarts_a_node_on_the_other_version_with_its_data(cli):
         +0s expect log B "start 2 of release 2" within 60s
         +0s expect ready within 60s
         +0s call upgrade B
-        +0s expect action fails
         +0s call downgrade B
         +0s expect log B "start 3 of release 1" within 60s
     """
@@ -137,6 +136,7 @@ def test_a_scenario_restarts_a_node_on_the_other_version_with_its_data(cli):
 
     assert run["exit"] == PASS, run["reason"]
     assert [event["node"] for event in run.events("stop")] == ["B", "B"]
+    assert [event["stage"] for event in run.events("action")].count("failed") == 1
 
 
 def test_upgrades_need_their_option(cli):

@@ -103,7 +103,6 @@ static void terminal_types(void) {
 
 static void appearances(void) {
     static const char *const ascii[] = { "--ascii", NULL };
-    static const char *const mono[] = { "--no-color", NULL };
     static const char *const light[] = { "--theme", "light", NULL };
     struct appearance appearance = assert_works(&(struct pty_options){}, plain, "plain");
     ok(appearance.colours > 0 && appearance.beyond_ascii > 0, "plain: colours and line drawing");
@@ -112,8 +111,6 @@ static void appearances(void) {
     appearance =
         assert_works(&(struct pty_options){ .extra = "NO_COLOR=" }, plain, "NO_COLOR empty");
     ok(appearance.colours > 0, "NO_COLOR empty: as if it were not set");
-    appearance = assert_works(&(struct pty_options){}, mono, "--no-color");
-    ok(appearance.colours == 0, "--no-color: no colour (%d)", appearance.colours);
     appearance = assert_works(&(struct pty_options){}, ascii, "--ascii");
     ok(appearance.beyond_ascii == 0, "--ascii: nothing beyond (%d bytes)", appearance.beyond_ascii);
     appearance = assert_works(&(struct pty_options){ .locale = "C" }, plain, "LC_ALL=C");

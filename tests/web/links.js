@@ -13,7 +13,7 @@ await runTests({
   async 'a link names a scenario and a time'() {
     const page = await open('#leader-in-minority --seed 7');
     await shows(page, /seed 7.*leader-in-minority/);
-    await follow(page, `–seed 8 -n 4 --scenario "1.5s kill leader; loss 10%" --at 4s --view space`);
+    await follow(page, `–seed 8 -n 4 --scenario "1.5s kill leader; loss 10%" --at 4s`);
     await shows(page, /4 nodes +seed 8.*STOPPED.*4\.000 s/);
     await follow(page, `--scenario 'nodes 3%0Asay <b>Who</b>'\\''s next; A?%0A+1s kill leader'`);
     await shows(page, `<b>Who</b>'s next; A?`);

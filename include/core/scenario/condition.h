@@ -13,6 +13,7 @@
 #include "core/base/reader.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "core/base/topic.h"
 #include "core/scenario/anchor.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
@@ -48,34 +49,34 @@ enum condition_flag {
     HAS_CUSTOM_EXPLANATION = 1 << 6, /* the failure message does not list the leaders */
 };
 
-/* X(symbol, keyword, arguments, flags, argument syntax, help) */
+/* X(symbol, listing, keyword, arguments, flags, argument syntax, help) */
 #define CONDITIONS(X)                                                                              \
-    X(LEADER, "leader", LEADER, NEEDS_LEADER, " [WHO] [in WHO...]",                                \
+    X(LEADER, COMMON(CONDITIONS), "leader", LEADER, NEEDS_LEADER, " [WHO] [in WHO...]",            \
       "some node (of WHO; among WHO...) leads: holds an unexpired lease, or claims to lead")       \
-    X(NO_LEADER, "no leader", GROUP, 0, " [in WHO...]", "nobody (among WHO...) leads")             \
-    X(SINGLE, "single leader", NOTHING, NEEDS_LEADER, "",                                          \
+    X(NO_LEADER, COMMON(CONDITIONS), "no leader", GROUP, 0, " [in WHO...]",                        \
+      "nobody (among WHO...) leads")                                                               \
+    X(SINGLE, TOPIC(CONDITIONS), "single leader", NOTHING, NEEDS_LEADER, "",                       \
       "exactly one running node claims to lead; multiple primaries are not partitioned")           \
-    X(AGREEMENT, "agreement", GROUP, NEEDS_LEADER, " [in WHO...]",                                 \
+    X(AGREEMENT, TOPIC(CONDITIONS), "agreement", GROUP, NEEDS_LEADER, " [in WHO...]",              \
       "all nodes (among WHO...) that are not down or paused follow one leader that reaches them")  \
-    X(READY, "ready", NODES, 0, " [WHO]",                                                          \
+    X(READY, COMMON(CONDITIONS), "ready", NODES, 0, " [WHO]",                                      \
       "all nodes (or WHO) are back: each is the only leader, follows it, or is a witness")         \
-    X(STABLE, "stable", NOTHING, NEEDS_LEADER | NEEDS_FOR, " for D",                               \
+    X(STABLE, TOPIC(CONDITIONS), "stable", NOTHING, NEEDS_LEADER | NEEDS_FOR, " for D",            \
       "someone leads, and keeps leading without its lease ever expiring, for D")                   \
-    X(ROLE, "role", ROLE, 0, " WHO ROLE",                                                          \
+    X(ROLE, TOPIC(CONDITIONS), "role", ROLE, 0, " WHO ROLE",                                       \
       "each of WHO is follower, pre-candidate, candidate, leader, down, paused, or in a custom "   \
       "role")                                                                                      \
-    X(TERM, "term", TERM, 0, " [WHO >=] K", "some node, or each of WHO, has reached term K")       \
-    X(LEASE, "lease", LIMIT, 0, " < D", "a leader's lease lasts less than D")                      \
-    X(VIOLATION, "violation", PROPERTY, 0, " [PROPERTY]",                                          \
+    X(TERM, TOPIC(CONDITIONS), "term", TERM, 0, " [WHO >=] K",                                     \
+      "some node, or each of WHO, has reached term K")                                             \
+    X(LEASE, TOPIC(ELECTION), "lease", LIMIT, 0, " < D", "a leader's lease lasts less than D")     \
+    X(VIOLATION, TOPIC(CONDITIONS), "violation", PROPERTY, 0, " [PROPERTY]",                       \
       "the property (or any) is violated; a run that expects it does not fail")                    \
-    X(WRITE_REFUSED, "write refused", NOTHING, 0, "",                                              \
+    X(WRITE_REFUSED, TOPIC(ELECTION), "write refused", NOTHING, 0, "",                             \
       "a write is refused for its fencing token, after the previous line was executed")            \
-    X(OUTAGE, "outage below", DURATION, EXPECT_ONLY | WAITS_AFTER_EXIT, " D",                      \
+    X(OUTAGE, TOPIC(CONDITIONS), "outage below", DURATION, EXPECT_ONLY | WAITS_AFTER_EXIT, " D",   \
       "every outage since the last such line, or the start, was shorter than D")                   \
-    X(NEVER, "never leader", GROUP, EXPECT_ONLY | IS_INVARIANT, " [in WHO...]",                    \
-      "nobody (of WHO...) leads until the run ends, or `for D`; later lines run meanwhile")        \
-    X(NO_SPLIT_BRAIN, "no split brain", NOTHING, EXPECT_ONLY | CHECKS_HISTORY, "",                 \
-      "no split brain has occurred so far")
+    X(NEVER, TOPIC(CONDITIONS), "never leader", GROUP, EXPECT_ONLY | IS_INVARIANT, " [in WHO...]", \
+      "nobody (of WHO...) leads until the run ends, or `for D`; later lines run meanwhile")
 
 enum condition_kind {
     CONDITION_NONE, /* the statement has no condition */
@@ -89,6 +90,7 @@ extern const struct condition_info {
     const char *keyword, *syntax, *help;
     enum condition_arguments arguments;
     unsigned flags;
+    struct listing listing;
 
     /* The remaining fields apply only to custom conditions.  The strings may be NULL. */
     const struct condition_evaluator *evaluator;

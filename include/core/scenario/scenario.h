@@ -27,7 +27,6 @@ enum {
     NEEDS_BYTES = 100,
     EXTRA_REQUIREMENTS_MAX = 8,
     EXTRA_REQUIREMENT_BYTES = 256,
-    COMPARISON_BYTES = 200,
     PAGE_LINES_MAX = 12, /* further lines begin a new page */
     CHOICES_MAX = 4,
 };
@@ -79,9 +78,7 @@ struct scenario {
     uint32_t needs_line; /* 0 if there is no `needs` line */
     /* The text of the `needs` and `suits` lines, or "". */
     char needs[NEEDS_BYTES], intended_for[NEEDS_BYTES];
-    uint32_t program_column;                     /* of the name after `program` */
-    uint32_t comparison_line, comparison_column; /* of the text after `beside`; 0 if none */
-    char comparison[COMPARISON_BYTES];
+    uint32_t program_column;                   /* of the name after `program` */
     uint32_t requires_line[REQUIREMENT_COUNT]; /* line number per requirement; 0 if not required */
     int extra_count;
     struct extra_requirement extras[EXTRA_REQUIREMENTS_MAX];

@@ -11,53 +11,57 @@
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
+#include "core/base/topic.h"
 #include "core/election/quorum.h"
 #include "core/election/rules.h"
 #include "core/election/timers.h"
 #include "core/trace/header.h"
 #include "core/trace/subject.h"
 
-/* X(symbol, field of struct settings, type, name, short option or 0, argument, help) */
+/* X(symbol, listing, field of struct settings, type, name, short option or 0, argument, help) */
 #define SETTINGS(X)                                                                                \
-    X(NODES, AT(nodes), OTHER, "nodes", 'n', "N", "2 to 10 nodes")                                 \
-    X(QUORUM, AT(quorum), CHOICE, "quorum", 0, "POLICY", "active, majority or none")               \
-    X(SEED, AT(seed), OTHER, "seed", 0, "S", "seed of the random numbers")                         \
-    X(HOP, AT(timers.hop_us), TIMER, "hop", 0, "DUR", "delay of a message on one hop, d")          \
-    X(HEARTBEAT, AT(timers.heartbeat_us), TIMER, "heartbeat", 0, "DUR",                            \
+    X(NODES, COMMON(GENERAL), AT(nodes), OTHER, "nodes", 'n', "N", "2 to 10 nodes")                \
+    X(QUORUM, COMMON(ELECTION), AT(quorum), CHOICE, "quorum", 0, "POLICY",                         \
+      "active, majority or none")                                                                  \
+    X(SEED, COMMON(GENERAL), AT(seed), OTHER, "seed", 0, "S", "seed of the random numbers")        \
+    X(HOP, TOPIC(GENERAL), AT(timers.hop_us), TIMER, "hop", 0, "DUR",                              \
+      "delay of a message on one hop, d")                                                          \
+    X(HEARTBEAT, TOPIC(ELECTION), AT(timers.heartbeat_us), TIMER, "heartbeat", 0, "DUR",           \
       "time between heartbeats, H")                                                                \
-    X(LEASE, AT(timers.lease_us), TIMER, "lease", 0, "DUR",                                        \
+    X(LEASE, COMMON(GENERAL), AT(timers.lease_us), TIMER, "lease", 0, "DUR",                       \
       "length of a leader's lease, L, or of your service's lock")                                  \
-    X(VOTE_TIMEOUT, AT(timers.vote_timeout_us), TIMER, "vote-timeout", 0, "DUR",                   \
+    X(VOTE_TIMEOUT, TOPIC(ELECTION), AT(timers.vote_timeout_us), TIMER, "vote-timeout", 0, "DUR",  \
       "how long a vote stays valid, P")                                                            \
-    X(PRE_VOTE_INTERVAL, AT(timers.pre_vote_interval_us), TIMER, "pre-vote-interval", 0, "DUR",    \
-      "time between two pre-votes of a node, E")                                                   \
-    X(HOP_TIMEOUT, AT(timers.hop_timeout_us), TIMER, "hop-timeout", 0, "DUR",                      \
+    X(PRE_VOTE_INTERVAL, TOPIC(ELECTION), AT(timers.pre_vote_interval_us), TIMER,                  \
+      "pre-vote-interval", 0, "DUR", "time between two pre-votes of a node, E")                    \
+    X(HOP_TIMEOUT, TOPIC(ELECTION), AT(timers.hop_timeout_us), TIMER, "hop-timeout", 0, "DUR",     \
       "how long to wait for a hop's acknowledgement, TH")                                          \
-    X(DRIFT, AT(timers.drift_ppm), OTHER, "drift", 0, "PPM",                                       \
+    X(DRIFT, TOPIC(ELECTION), AT(timers.drift_ppm), OTHER, "drift", 0, "PPM",                      \
       "maximum clock drift in parts per million, rho")                                             \
-    X(BREAK, AT(broken_rules), OTHER, "break", 0, "RULE",                                          \
+    X(BREAK, COMMON(ELECTION), AT(broken_rules), OTHER, "break", 0, "RULE",                        \
       "break a rule of the election (ringleader list rules)")                                      \
-    X(ENGINE, AT(engine), CHOICE, "engine", 0, "ENGINE", "threads, or sim, the simulator")         \
-    X(RING, AT(ring), OTHER, "ring", 0, "ORDER",                                                   \
+    X(ENGINE, COMMON(GENERAL), AT(engine), CHOICE, "engine", 0, "ENGINE",                          \
+      "threads, or sim, the simulator")                                                            \
+    X(RING, TOPIC(GENERAL), AT(ring), OTHER, "ring", 0, "ORDER",                                   \
       "all nodes in ring order: A C B, or as one word A+C+B")                                      \
-    X(NAME, AT(name), WORD, "name", 0, "WORD", "the scenario's name")                              \
-    X(UNSAFE, AT(unsafe), FLAG, "unsafe", 0, "",                                                   \
+    X(NAME, TOPIC(GENERAL), AT(name), WORD, "name", 0, "WORD", "the scenario's name")              \
+    X(UNSAFE, TOPIC(ELECTION), AT(unsafe), FLAG, "unsafe", 0, "",                                  \
       "allow timers that violate the safety inequalities")                                         \
-    X(PROGRAM, AT(programs.command), COMMAND, "program", 0, "COMMAND",                             \
+    X(PROGRAM, TOPIC(GENERAL), AT(programs.command), COMMAND, "program", 0, "COMMAND",             \
       "what each node runs instead of the built-in election; on the command line after --")        \
-    X(NAMES, AT(programs.names), WORD, "names", 0, "NAMES",                                        \
+    X(NAMES, TOPIC(GENERAL), AT(programs.names), WORD, "names", 0, "NAMES",                        \
       "node and host names as programs see them: the first (n0, node1) or all (a,b,c)")            \
-    X(LEADER_SENDS, AT(programs.leader_sends), WORD, "leader-sends", 0, "TYPE",                    \
+    X(LEADER_SENDS, TOPIC(NODES), AT(programs.leader_sends), WORD, "leader-sends", 0, "TYPE",      \
       "a message that only leaders send, for programs that report no role")                        \
-    X(OVERLAP, AT(programs.overlap_us), LIMIT, "overlap", 0, "DUR",                                \
+    X(OVERLAP, TOPIC(LIMITS), AT(programs.overlap_us), LIMIT, "overlap", 0, "DUR",                 \
       "maximum time with two leaders (no terms) or two workers")                                   \
-    X(RECOVER, AT(programs.recover_us), TIMER, "recover", 0, "DUR",                                \
+    X(RECOVER, COMMON(LIMITS), AT(programs.recover_us), TIMER, "recover", 0, "DUR",                \
       "maximum time from a fault until there is a single leader")                                  \
-    X(VOTERS, AT(programs.voters), LIST, "voters", 0, "NODES",                                     \
+    X(VOTERS, TOPIC(GENERAL), AT(programs.voters), LIST, "voters", 0, "NODES",                     \
       "which nodes of a program or real system vote: A,B,C (default: as they report, or all)")     \
-    X(STABLE, AT(programs.checks_stability), FLAG, "stable", 0, "",                                \
+    X(STABLE, TOPIC(LIMITS), AT(programs.checks_stability), FLAG, "stable", 0, "",                 \
       "fail if a leader that reaches a majority loses leadership")                                 \
-    X(MAX_DOWNTIME, AT(max_downtime_us), TIMER, "max-downtime", 0, "DUR",                          \
+    X(MAX_DOWNTIME, COMMON(LIMITS), AT(max_downtime_us), TIMER, "max-downtime", 0, "DUR",          \
       "fail if any single period of downtime is longer than this")
 
 enum setting {
@@ -136,11 +140,11 @@ struct setting_info {
     const char *name, *argument, *help;
     enum setting_type type;
     size_t offset, bytes; /* of the value; set with SETTING_MEMBER() or SETTING_PRIVATE_MEMBER() */
+    struct listing listing;
 
     /* The remaining fields are optional, unless the type needs them. */
     bool is_option;             /* specified as --NAME rather than through --set */
     char option_letter;         /* of the short option */
-    const char *heading;        /* section in `list settings` */
     const char *const *choices; /* NULL-terminated */
     bool (*read)(struct reader *in, struct settings *out);
     /* Appends the value, with blanks between its words. */

@@ -9,6 +9,7 @@
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
+#include "core/base/topic.h"
 #include "core/election/cluster_config.h"
 #include "core/scenario/anchor.h"
 #include "core/scenario/condition.h"
@@ -74,10 +75,14 @@ bool statement_check_supported(const struct statement *self, const struct trace_
 
 /* Appends the canonical text, which parses to the same statement. */
 void statement_print(const struct statement *self, struct text *out);
-/* {syntax, help} for each statement other than commands; NULL-terminated. */
-extern const char *const statement_help[][2];
-/* {syntax, help} for selectors, durations, loops and header lines; NULL-terminated. */
-extern const char *const statement_context_help[][2];
+
+struct syntax_help {
+    const char *syntax, *help;
+    struct listing listing;
+};
+/* These end with a row whose `syntax` is NULL.  statement_help has all of the language that is not
+ * a setting, command, condition or selector. */
+extern const struct syntax_help statement_help[], selector_help[];
 
 /* The context for resolving selectors.  `leader` and `anchor` may be NODE_NONE. */
 struct selector_context {

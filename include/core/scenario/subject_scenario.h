@@ -33,7 +33,6 @@ enum feature {
     FEATURE_SHUTDOWN,
     FEATURE_DISK,
     FEATURE_VOLUME,       /* disk A full "TEXT" */
-    FEATURE_IFDOWN,       /* unplug A ifdown */
     FEATURE_BEFORE_WRITE, /* pause A before-write */
     FEATURE_SUCCESSOR,    /* resign A to B */
     FEATURE_STORE,        /* the selectors for the nodes of a lock store */
@@ -53,7 +52,6 @@ struct condition_query {
 /* The status of a condition that is not yet satisfied. */
 enum condition_forecast {
     FORECAST_UNDECIDED,
-    FORECAST_VACUOUS, /* tests nothing so far, so it is not met even if it holds */
     FORECAST_FAILING, /* will fail, but the details are still to come */
     FORECAST_FAILED,  /* fails immediately */
 };

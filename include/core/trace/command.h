@@ -12,6 +12,7 @@
 #include "core/base/reader.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "core/base/topic.h"
 #include "core/trace/subject.h"
 
 /* The argument syntax of a command.  WHO is a list of node names and selectors. */
@@ -45,65 +46,63 @@ enum command_trait {
     FOLLOWS_STOP = 1 << 8,
 };
 
-/* Columns: symbol, keyword, shape, traits, syntax, help. */
+/* Columns: symbol, listing, keyword, shape, traits, syntax, help. */
 #define COMMANDS(X)                                                                                \
-    X(KILL, "kill", SHAPE_NODES, NEEDS_LIVE_NODE, "kill WHO... [mid-answer]",                      \
-      "the node stops immediately, as in a power loss; with mid-answer, a program is killed "      \
-      "between two lines of a multi-line response, usually one that stores (not always the next "  \
-      "response)")                                                                                 \
-    X(CRASH, "crash", SHAPE_NODES, NEEDS_LIVE_NODE, "crash WHO...",                                \
-      "a real system's processes get SIGKILL, and the kernel closes their connections; for other " \
-      "nodes it is `kill`")                                                                        \
-    X(WIPE, "wipe", SHAPE_NODES, FOLLOWS_STOP, "wipe WHO...",                                      \
+    X(KILL, COMMON(FAULTS), "kill", SHAPE_NODES, NEEDS_LIVE_NODE, "kill WHO...",                   \
+      "the node stops immediately, as in a power loss")                                            \
+    X(CRASH, COMMON(FAULTS), "crash", SHAPE_NODES, NEEDS_LIVE_NODE, "crash WHO...",                \
+      "like `kill`, but a real system's processes get SIGKILL, so their connections are closed")   \
+    X(WIPE, TOPIC(FAULTS), "wipe", SHAPE_NODES, FOLLOWS_STOP, "wipe WHO...",                       \
       "the node's disk is empty at its next start; a running node continues until it is stopped")  \
-    X(REVIVE, "revive", SHAPE_NODES, ENDS_FAULT, "revive WHO...",                                  \
+    X(REVIVE, COMMON(FAULTS), "revive", SHAPE_NODES, ENDS_FAULT, "revive WHO...",                  \
       "the node restarts with its stored state, unless that was wiped")                            \
-    X(PAUSE, "pause", SHAPE_NODES, NEEDS_LIVE_NODE, "pause WHO... [before-write]",                 \
-      "the node does nothing until it resumes; with before-write, it pauses between its next "     \
-      "check of the lease and its write")                                                          \
-    X(RESUME, "resume", SHAPE_NODES, ENDS_FAULT, "resume WHO...", "a paused node continues")       \
-    X(RESIGN, "resign", SHAPE_NODES, HAS_TARGET | NEEDS_LIVE_NODE, "resign WHO... [to WHO]",       \
+    X(PAUSE, COMMON(FAULTS), "pause", SHAPE_NODES, NEEDS_LIVE_NODE, "pause WHO...",                \
+      "the node does nothing until it resumes")                                                    \
+    X(RESUME, COMMON(FAULTS), "resume", SHAPE_NODES, ENDS_FAULT, "resume WHO...",                  \
+      "a paused node continues")                                                                   \
+    X(RESIGN, COMMON(FAULTS), "resign", SHAPE_NODES, HAS_TARGET | NEEDS_LIVE_NODE,                 \
+      "resign WHO... [to WHO]",                                                                    \
       "the leader steps down; a program is asked to, and a real system does a switchover")         \
-    X(TELL, "tell", SHAPE_MESSAGE, NEEDS_LIVE_NODE, "tell WHO... {\"type\": ...}",                 \
+    X(TELL, TOPIC(NODES), "tell", SHAPE_MESSAGE, NEEDS_LIVE_NODE, "tell WHO... {\"type\": ...}",   \
       "send a program a message from ringleader; the program decides how to handle it")            \
-    X(PARTITION, "partition", SHAPE_GROUPS, CUTS_LINKS, "partition WHO... | WHO... [| ...]",       \
+    X(PARTITION, COMMON(FAULTS), "partition", SHAPE_GROUPS, CUTS_LINKS,                            \
+      "partition WHO... | WHO... [| ...]",                                                         \
       "only nodes in the same group reach each other; nodes not named form one more group")        \
-    X(ISOLATE, "isolate", SHAPE_NODES, CUTS_LINKS, "isolate WHO...",                               \
+    X(ISOLATE, COMMON(FAULTS), "isolate", SHAPE_NODES, CUTS_LINKS, "isolate WHO...",               \
       "the node is partitioned from all others")                                                   \
-    X(UNPLUG, "unplug", SHAPE_NODES, CUTS_LINKS, "unplug WHO... [ifdown]",                         \
-      "a real system's network interface loses its carrier, or with ifdown its addresses, "        \
-      "too; other nodes are just isolated")                                                        \
-    X(PLUG, "plug", SHAPE_NODES, ENDS_FAULT, "plug WHO...",                                        \
+    X(UNPLUG, TOPIC(FAULTS), "unplug", SHAPE_NODES, CUTS_LINKS, "unplug WHO...",                   \
+      "a real system's network interface loses its carrier; other nodes are just isolated")        \
+    X(PLUG, TOPIC(FAULTS), "plug", SHAPE_NODES, ENDS_FAULT, "plug WHO...",                         \
       "ends `unplug`; partitions and cuts remain")                                                 \
-    X(HEAL, "heal", SHAPE_HEAL, ENDS_FAULT, "heal [WHO [>] WHO]",                                  \
+    X(HEAL, COMMON(FAULTS), "heal", SHAPE_HEAL, ENDS_FAULT, "heal [WHO [>] WHO]",                  \
       "all links work again, or those between two nodes")                                          \
-    X(CUT, "cut", SHAPE_CUT, CUTS_LINKS, "cut WHO WHO | cut WHO > WHO",                            \
+    X(CUT, TOPIC(FAULTS), "cut", SHAPE_CUT, CUTS_LINKS, "cut WHO WHO | cut WHO > WHO",             \
       "one link fails, in both directions or in one")                                              \
-    X(HOLD, "hold", SHAPE_CUT, CUTS_LINKS, "hold WHO WHO | hold WHO > WHO",                        \
+    X(HOLD, TOPIC(NODES), "hold", SHAPE_CUT, CUTS_LINKS, "hold WHO WHO | hold WHO > WHO",          \
       "a link between programs queues its messages, including those in flight, and delivers them " \
       "when it is healed; a link that is already cut or held is unchanged")                        \
-    X(DELAY, "delay", SHAPE_DURATION, 0, "delay DUR [WHO > WHO]",                                  \
+    X(DELAY, COMMON(FAULTS), "delay", SHAPE_DURATION, 0, "delay DUR [WHO > WHO]",                  \
       "each message is delayed by DUR")                                                            \
-    X(LOSS, "loss", SHAPE_PERCENT, 0, "loss PERCENT [WHO > WHO]",                                  \
+    X(LOSS, COMMON(FAULTS), "loss", SHAPE_PERCENT, 0, "loss PERCENT [WHO > WHO]",                  \
       "this percentage of messages is lost")                                                       \
-    X(DUPLICATE, "duplicate", SHAPE_PERCENT, 0, "duplicate PERCENT [WHO > WHO]",                   \
+    X(DUPLICATE, TOPIC(FAULTS), "duplicate", SHAPE_PERCENT, 0, "duplicate PERCENT [WHO > WHO]",    \
       "this percentage of messages arrives twice")                                                 \
-    X(REORDER, "reorder", SHAPE_PERCENT, 0, "reorder PERCENT [WHO > WHO]",                         \
+    X(REORDER, TOPIC(FAULTS), "reorder", SHAPE_PERCENT, 0, "reorder PERCENT [WHO > WHO]",          \
       "this percentage of messages is delayed, so that later ones overtake them")                  \
-    X(DRIFT, "drift", SHAPE_DRIFT, 0, "drift WHO N%",                                              \
+    X(DRIFT, TOPIC(FAULTS), "drift", SHAPE_DRIFT, 0, "drift WHO N%",                               \
       "the node's clock runs N% too fast (negative: too slow)")                                    \
-    X(CLOCK, "clock", SHAPE_CLOCK, 0, "clock WHO... +DUR|-DUR|resync",                             \
+    X(CLOCK, TOPIC(FAULTS), "clock", SHAPE_CLOCK, 0, "clock WHO... +DUR|-DUR|resync",              \
       "the node's wall clock is stepped by DUR (+90s, -1h, +2d), or reset to the true time")       \
-    X(DISK, "disk", SHAPE_DISK, 0, "disk WHO... slow DUR|fails|full|hangs|works",                  \
+    X(DISK, TOPIC(FAULTS), "disk", SHAPE_DISK, 0, "disk WHO... slow DUR|fails|full|hangs|works",   \
       "a node's disk is slow (each `store` of a program takes DUR), fails, is full (with full "    \
       "\"TEXT\", only for paths that contain TEXT), hangs, or works again")                        \
-    X(SHUTDOWN, "shutdown", SHAPE_NODES, NEEDS_LIVE_NODE, "shutdown WHO...",                       \
+    X(SHUTDOWN, TOPIC(SYSTEMS), "shutdown", SHAPE_NODES, NEEDS_LIVE_NODE, "shutdown WHO...",       \
       "graceful shutdown of a node of a real system, with SIGTERM")                                \
-    X(BACKUP, "backup", SHAPE_NODES, 0, "backup WHO...",                                           \
+    X(BACKUP, TOPIC(SYSTEMS), "backup", SHAPE_NODES, 0, "backup WHO...",                           \
       "copies the disks of a real system's nodes during a brief pause, like a volume snapshot")    \
-    X(RESTORE, "restore", SHAPE_NODES, FOLLOWS_STOP, "restore WHO...",                             \
+    X(RESTORE, TOPIC(SYSTEMS), "restore", SHAPE_NODES, FOLLOWS_STOP, "restore WHO...",             \
       "like `wipe`, but the node's next start finds the disk of its latest `backup`")              \
-    X(NOTE, "note", SHAPE_TEXT, IS_PASSIVE, "note TEXT", "add a note to the trace")
+    X(NOTE, TOPIC(GENERAL), "note", SHAPE_TEXT, IS_PASSIVE, "note TEXT", "add a note to the trace")
 
 enum command_kind {
 #define X(symbol, ...) COMMAND_##symbol,
@@ -120,6 +119,7 @@ extern const struct command_info {
     const char *keyword, *syntax, *help;
     enum command_shape shape;
     unsigned traits;
+    struct listing listing;
 
     /* SHAPE_CUSTOM only: read and print the arguments. */
     bool (*read)(struct reader *in, struct command *out, struct unresolved_args *unresolved);
@@ -164,7 +164,6 @@ struct command {
         bool is_target_first; /* written as "C on A" */
         bool before_write;    /* PAUSE: between the next check of the lease and the write */
         bool mid_response;    /* KILL: between two lines of a program's next response */
-        bool is_ifdown;       /* UNPLUG: the interface loses its addresses and routes */
     };
     /* If command_affects_links(): the ends of the link, or NODE_NONE for all links. */
     uint8_t from, to;
@@ -256,26 +255,28 @@ bool command_lacks_backup(const struct command *command, struct node_set backed_
 
 /* Selectors: keywords that stand for nodes.  Columns: symbol, keyword, help. */
 #define SELECTORS(X)                                                                               \
-    X(LEADER, "leader", "the current leader")                                                      \
-    X(FOLLOWER, "follower", "the first node after the leader that is running and can reach it")    \
-    X(NEXT, "next", "the node after the leader")                                                   \
-    X(OTHERS, "others", "all but the leader")                                                      \
-    X(OLD_LEADER, "old-leader",                                                                    \
+    X(LEADER, COMMON(SELECTORS), "leader", "the current leader")                                   \
+    X(FOLLOWER, COMMON(SELECTORS), "follower",                                                     \
+      "the first node after the leader that is running and can reach it")                          \
+    X(NEXT, TOPIC(SELECTORS), "next", "the node after the leader")                                 \
+    X(OTHERS, COMMON(SELECTORS), "others", "all but the leader")                                   \
+    X(OLD_LEADER, TOPIC(SELECTORS), "old-leader",                                                  \
       "the node that `others` excludes: the leader at the last fault that targeted a leader")      \
-    X(MINORITY, "minority",                                                                        \
+    X(MINORITY, TOPIC(SELECTORS), "minority",                                                      \
       "the leader and the nodes after it, as many as possible while fewer than half")              \
-    X(MAJORITY, "majority", "the rest")                                                            \
-    X(STORE, "store", "the nodes whose role is `store`; the selectors above exclude them")         \
-    X(STORE_LEADER, "store leader", "the node that leads the store, or its only node")             \
-    X(WITNESS, "witness",                                                                          \
-      "the nodes that `kinds` declares as witnesses; the selectors above exclude them")            \
-    X(MONITOR, "monitor", "likewise, the monitors")                                                \
-    X(ARBITER, "arbiter", "likewise, the arbiters")                                                \
-    X(PROXY, "proxy", "likewise, the proxies")                                                     \
-    X(ALL, "all", "every node")
+    X(MAJORITY, TOPIC(SELECTORS), "majority", "the rest")                                          \
+    X(STORE, TOPIC(LOCKS), "store", "the nodes of the store; `others` and the like exclude them")  \
+    X(STORE_LEADER, TOPIC(LOCKS), "store leader",                                                  \
+      "the node that leads the store, or its only node")                                           \
+    X(WITNESS, TOPIC(SYSTEMS), "witness",                                                          \
+      "the nodes that `kinds` declares as witnesses; `others` and the like exclude them")          \
+    X(MONITOR, TOPIC(SYSTEMS), "monitor", "likewise, the monitors")                                \
+    X(ARBITER, TOPIC(SYSTEMS), "arbiter", "likewise, the arbiters")                                \
+    X(PROXY, TOPIC(SYSTEMS), "proxy", "likewise, the proxies")                                     \
+    X(ALL, COMMON(SELECTORS), "all", "every node")
 
 enum selector {
-#define X(symbol, word, help) SELECTOR_##symbol,
+#define X(symbol, ...) SELECTOR_##symbol,
     SELECTORS(X)
 #undef X
     SELECTOR_COUNT

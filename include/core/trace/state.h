@@ -116,7 +116,8 @@ struct state_message state_message_from_event(const struct event *event, uint64_
 
 enum {
     STATE_IN_FLIGHT_MAX = 256, /* beyond this, the oldest are discarded */
-#define X(symbol, word, shape, ...) +((shape) == SHAPE_DURATION || (shape) == SHAPE_PERCENT)
+#define X(symbol, listing, word, shape, ...)                                                       \
+    +((shape) == SHAPE_DURATION || (shape) == SHAPE_PERCENT)
     STATE_LINK_FAULT_KINDS = COMMANDS(X)
 #undef X
 };

@@ -100,7 +100,6 @@ struct explore_config {
     /* Number of states to search before trying the message-set abstraction (messages are never
      * consumed).  0 disables the abstraction. */
     uint32_t first_pass_states;
-    bool has_atomic_responses;   /* a node cannot crash partway through its response to an input */
     bool uses_symmetry;          /* symmetry reduction over node names */
     const char *const *messages; /* borrowed: JSON bodies from --send */
     uint8_t message_count;

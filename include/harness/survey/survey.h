@@ -18,7 +18,6 @@ struct survey_request {
     int fault_count;
     bool requires_all_faults; /* an unsupported fault is an error instead of being skipped */
     bool is_dry_run;          /* only describe the survey */
-    int link_rows_max;        /* maximum number of rows for the fault `link-cut` */
 
     int64_t fault_us; /* duration of each fault (--set fault-time), or 0 for the default */
     /* Intercept the nodes' clocks in all rows, not only in those that step a clock. */

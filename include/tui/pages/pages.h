@@ -1,7 +1,7 @@
 /* The list of all pages.  tui/widgets/page.h defines struct page.
  *
  * To add a page, write pages/page_NAME.c and add X(NAME) to PAGES below.  The footer, help, man
- * page, --view and buttons are generated from that; `make golden` updates their tests.  Here is a
+ * page and buttons are generated from that; `make golden` updates their tests.  Here is a
  * complete page, which v opens, Up and Down scroll, and Esc closes:
  *
  *     #include "core/trace/term.h"

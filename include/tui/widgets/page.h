@@ -25,7 +25,7 @@ typedef void page_draw_function(struct dashboard *d, const struct layout *layout
 
 /* Only the title, and `fill` or `draw`, are required. */
 struct page {
-    const char *name;  /* for --view; a PAGE_FULL must have one */
+    const char *name;  /* identifies a PAGE_FULL */
     const char *title; /* heading of the page's keys in the manual */
     enum page_kind kind;
     struct key_binding key; /* opens the page from any full page; the handler is key_toggle_page */
@@ -74,9 +74,6 @@ const struct page *page_current_full(const struct dashboard *d);
 const struct page *page_on_top(const struct dashboard *d);
 /* Switches to a full page, or pushes a sheet or dialog. */
 void page_open(struct dashboard *d, const struct page *page);
-/* Opens the page called `name`.  An overlay replaces all open overlays.  Returns false if there is
- * no such page.  Returns true even if page->open() fails. */
-bool page_open_named(struct dashboard *d, const char *name);
 /* Closes the topmost sheet or dialog, if any. */
 void page_close(struct dashboard *d);
 void page_close_overlays(struct dashboard *d);

@@ -47,7 +47,8 @@ static const struct option_row trace_options[] = {
     { "node", "X", "explain only this node (at the end, unless --at is given)",
       .needs = NEEDS(TRACES), .conflicts_with = "event" },
     { "event", "N", "explain the event with sequence number N (`seq`)", TAKES_NUMBER,
-      .is_setting = true, .min = 1, .max = UINT64_MAX, .needs = NEEDS(TRACES) },
+      .is_setting = true, .listing = TOPIC(EXPLAIN), .min = 1, .max = UINT64_MAX,
+      .needs = NEEDS(TRACES) },
     {},
 };
 

@@ -8,10 +8,12 @@
 #include "cli/options.h"
 #include "cli/pager.h"
 #include "cli/subcommands.h"
+#include "cli/topic_list.h"
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
+#include "core/base/topic.h"
 #include "core/election/protocol.h"
 #include "core/scenario/scenario.h"
 #include "core/trace/event.h"
@@ -179,21 +181,24 @@ static void list_events(struct manual *out) {
 
 static const struct list {
     const char *name, *help;
-    void (*print)(struct manual *out); /* NULL: print the file of this name in assets/help */
-    int width;                         /* of manual_print_row()'s first column */
+    /* If `print` and `topics` are NULL, the list is the file of its name in assets/help. */
+    void (*print)(struct manual *out);
+    int width; /* of manual_print_row()'s first column */
+    const struct topic_list *topics;
 } lists[] = {
     { "scenarios", "built-in scenarios, which can be run by name", list_scenarios, .width = 34 },
     { "nodes", "example node programs (run one with: ringleader NAME)", list_nodes, .width = 22 },
     { "systems", "real systems and stores, and how to install them", list_systems, .width = 15 },
     { "faults", "the rows of `survey`, for real systems and for services", help_print_faults,
       .width = 21 },
-    { "settings", "settings for --set and scenarios, with their defaults", help_print_settings,
+    { "settings", "settings for --set and scenarios, with their defaults", .topics = &settings_list,
       .width = 28 },
     { "keys", "keys of the dashboard", reference_print_keys, .width = 13 },
     { "properties", "the properties that are checked in every run", help_print_properties,
       .width = 26 },
     { "rules", "rules that --break can disable, and the full protocol", list_rules, .width = 22 },
-    { "statements", "statements of the scenario language", help_print_statements, .width = 28 },
+    { "statements", "statements of the scenario language", .topics = &statements_list,
+      .width = 28 },
     { "events", "trace events and their fields", list_events, .width = 20 },
     { "reference", "all commands, statements and keys as Markdown", .print = help_print_reference },
     { "completion-bash", .help = "for bash: `. <(ringleader list completion-bash)`" },
@@ -209,42 +214,81 @@ static bool get_list_name(int index, const char **word, const char **help) {
     return *word != NULL;
 }
 
-static int list_main(const struct options *options) {
+static const struct list *find_list(const char *name) {
     const struct list *list = lists;
+    while (list->name != NULL && !text_equal(list->name, name))
+        list++;
+    return list->name != NULL ? list : NULL;
+}
+
+static bool get_topic(const char *list_name, int nth, const char **word, const char **help) {
+    const struct list *list = find_list(list_name);
+    return list != NULL && list->topics != NULL &&
+           topic_list_get_topic(list->topics, nth, word, help);
+}
+
+/* Returns EXIT_PASS if the list has the topic.  Otherwise prints an error. */
+static int check_topic(const struct list *list, const char *topic) {
+    if (list->topics == NULL)
+        return diagnostics_usage_error("list: unexpected argument `%s`: `%s` has no topics",
+                                       text_excerpt(topic, 60), list->name);
+
+    const char *names[TOPIC_COUNT + 1], *name, *heading;
+    int count = 0;
+    for (; topic_list_get_topic(list->topics, count, &name, &heading); count++) {
+        if (text_equal(name, topic))
+            return EXIT_PASS;
+        names[count] = name;
+    }
+
+    struct text expected = text_local(300);
+    topic_list_append_topics(list->topics, &expected);
+    return diagnostics_usage_error("list %s: unknown topic `%s`; expected %s%s", list->name,
+                                   text_excerpt(topic, 60), expected.data,
+                                   did_you_mean(topic, names, count).data);
+}
+
+static int list_main(const struct options *options) {
     struct pager pager;
     if (options->operand_count == 0) {
         pager_open(&pager);
         pager.manual.name_width = 16;
-        for (; list->name != NULL; list++)
+        for (const struct list *list = lists; list->name != NULL; list++)
             manual_print_row(&pager.manual, list->name, list->help);
         pager_close(&pager);
         return EXIT_PASS;
     }
 
     const char *name = options->operands[0];
-    while (list->name != NULL && !text_equal(list->name, name))
-        list++;
-    if (list->name == NULL)
+    const char *topic = options->operand_count > 1 ? options->operands[1] : NULL;
+    const struct list *list = find_list(name);
+    if (list == NULL)
         return diagnostics_usage_error(
             "list: unknown list `%s`%s (`ringleader list` shows them all)", text_excerpt(name, 60),
             subcommand_suggest(&cmd_list, name).data);
-    if (list->print == NULL) {
+    if (topic != NULL && check_topic(list, topic) != EXIT_PASS)
+        return EXIT_USAGE;
+    if (list->print == NULL && list->topics == NULL) {
         print_lines(stdout, help_text(name));
         return EXIT_PASS;
     }
 
     pager_open(&pager);
     pager.manual.name_width = list->width;
-    list->print(&pager.manual);
+    if (list->topics != NULL)
+        topic_list_print(list->topics, topic, &pager.manual);
+    else
+        list->print(&pager.manual);
     pager_close(&pager);
     return EXIT_PASS;
 }
 
 const struct subcommand cmd_list = {
     .name = "list",
-    .operands = "[WHAT]",
-    .operand_traits = OPERANDS_ONE,
+    .operands = "[WHAT [TOPIC]]",
+    .operand_traits = OPERANDS_TWO,
     .summary = "list the built-in scenarios, systems, settings, keys and more",
     .operand_choice = get_list_name,
+    .second_operand_choice = get_topic,
     .main = list_main,
 };

@@ -17,17 +17,13 @@
 #include "systems/subject/session/settings.h"
 #include "systems/subject/trace/system_setup.h"
 
-enum { LINKS_MAX = NODES_MAX * NODES_MAX };
-
 static_assert((int)SURVEY_FAULTS_MAX <= (int)OPTION_CHOICES_MAX, "--only names each fault");
 
 static const struct option_row survey_options[] = {
     { "fault-time", "DUR", "minimum duration of each fault, and of a service's long baselines",
-      TAKES_DURATION, .min = 1, .is_setting = true },
+      TAKES_DURATION, .min = 1, .is_setting = true, .listing = TOPIC(SURVEY) },
     { "only", "FAULT", "only these rows, such as kill,pause (ringleader list faults)",
       TAKES_CHOICES, .choice_at = survey_fault_name_at, .list_name = "faults" },
-    { "links", "N", "maximum number of link-cut rows (default: one per distinct link)",
-      TAKES_NUMBER, .min = 1, .max = LINKS_MAX, .is_setting = true, .needs = NEEDS(LINK_CUT) },
     { "expected", "FILE", .help = "accept the failures and apply the limits that FILE lists" },
     { "update", "", "write the measured results to the file of --expected",
       .requires_one_of = WORD_LIST("expected") },
@@ -84,15 +80,6 @@ static int choose_faults(const struct options *options, struct survey_request *r
     return EXIT_PASS;
 }
 
-static int check_needs(const struct options *options, const struct survey_request *request) {
-    bool cuts_links = false;
-    for (int i = 0; i < request->fault_count; i++)
-        cuts_links |= text_equal(request->faults[i]->name, "link-cut");
-
-    const unsigned unmet = options_unmet_needs(options, request->spec.header.subject);
-    return options_check_needs(options, unmet | UNMET_UNLESS(LINK_CUT, cuts_links));
-}
-
 static int check_traces(const struct survey_request *request) {
     if (strchr(request->output.trace_path, '%') == NULL)
         return diagnostics_usage_error(
@@ -113,7 +100,6 @@ static int survey_main(const struct options *options) {
         .spec = { .overwrite = options_overwrite_policy(options), .collects_details = true },
         .requires_all_faults = options_has(options, "only"),
         .is_dry_run = options_has(options, "dry-run"),
-        .link_rows_max = (int)options_number(options, "links", LINKS_MAX),
         .fault_us = options_duration_us(options, "fault-time", 0),
         .virtualizes_clocks = system_setup(settings)->movable_clocks,
         .expected_path = options_text(options, "expected"),
@@ -126,7 +112,8 @@ static int survey_main(const struct options *options) {
     if (code == EXIT_PASS)
         code = choose_faults(options, &request);
     if (code == EXIT_PASS)
-        code = check_needs(options, &request);
+        code =
+            options_check_needs(options, options_unmet_needs(options, request.spec.header.subject));
     if (code == EXIT_PASS && request.output.trace_path != NULL)
         code = check_traces(&request);
 

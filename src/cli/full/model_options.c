@@ -22,8 +22,9 @@ enum { BASE_BYTES = 6 << 20 };      /* resident memory outside the search */
 #define SETTING_FOR(nodes, name, argument, help, ...)                                              \
     { name,                                                                                        \
       argument,                                                                                    \
-      "model check: " help,                                                                        \
+      help,                                                                                        \
       .is_setting = true,                                                                          \
+      .listing = TOPIC(MODEL),                                                                     \
       .needs = NEEDS(MODEL) | (nodes),                                                             \
       .type = __VA_ARGS__ }
 #define SETTING(...) SETTING_FOR(0, __VA_ARGS__)
@@ -61,8 +62,6 @@ const struct option_row model_options[] = {
             TAKES_CHOICE, .choices = WORD_LIST("boot", "any"), .default_value = "boot"),
     SETTING_FOR(NEEDS(ELECTION),
             "between-ticks", "", "faults begin and end only between two ticks", TAKES_TEXT),
-    SETTING_FOR(NEEDS(PROGRAM),
-            "atomic-replies", "", "crash programs only between replies", TAKES_TEXT),
     SETTING_FOR(NEEDS(ELECTION),
             "liveness", "", "require a leader once the faults stop", TAKES_TEXT),
     SETTING("property", "P", "check only this property (repeatable)", TAKES_PROPERTIES,
@@ -113,7 +112,6 @@ static int read_for_programs(const struct options *options, const struct test_re
             "single-leader, vote-and-term, known-leader and recovery");
 
     out->highest_term = (uint8_t)options_number(options, "terms", 0);
-    out->has_atomic_responses = options_has(options, "atomic-replies");
     out->uses_symmetry = !options_is(options, "reduction", "no");
     out->first_pass_states = out->uses_symmetry ? FIRST_PASS_STATES : 0;
 

@@ -95,6 +95,14 @@ static enum completion offer_operands(const struct subcommand *command, const ch
     return (command->operand_traits & OPERANDS_FILES) != 0 ? COMPLETE_FILES : COMPLETE_NOTHING;
 }
 
+static enum completion offer_second_operands(const struct subcommand *command, const char *first,
+                                             const char *typed) {
+    const char *word, *help;
+    for (int i = 0; command->second_operand_choice(first, i, &word, &help); i++)
+        offer(typed, 0, word, help);
+    return COMPLETE_NOTHING;
+}
+
 enum completion completion_print(const char *line) {
     /* `typed` is the word at the cursor.  `in_program` is true if that is an argument of the
      * program after `--`. */
@@ -144,6 +152,8 @@ enum completion completion_print(const char *line) {
     if (row != NULL)
         return offer_values(row, typed, value_offset);
     /* `count` includes the program's name, so 2 means the first word after it. */
+    if (typed[0] != '-' && count > 3 && command->second_operand_choice != NULL)
+        return offer_second_operands(command, previous, typed);
     if (typed[0] != '-')
         return offer_operands(command, typed, count == 2);
 

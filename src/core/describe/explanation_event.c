@@ -188,7 +188,7 @@ static void explain_loss(const struct state *state, const struct explanation_que
                                ack ? from : to,
                                short_time(state->cluster.timers.hop_timeout_us).data);
 
-    explanation_add_reference(out, "ringleader list statements");
+    explanation_add_reference(out, "ringleader list statements faults");
 }
 
 /* Explains why a node skipped its successor on the ring.  The node sees only a timeout, but the
@@ -247,7 +247,7 @@ static void explain_message(const struct state *state, const struct explanation_
     static const struct fixed_lines duplicate = {
         "no rule applies: the fault `duplicate` doubled a message",
         "a repeated vote counts once, and every copy ends at its origin",
-        "`duplicate 0` turns it off", "ringleader list statements: duplicate"
+        "`duplicate 0` turns it off", "ringleader list statements faults"
     };
     const struct event *event = query->event;
     const char *from = node_name(event->from), *to = node_name(event->to);
@@ -309,18 +309,18 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
     [EVENT_STOP] = { "no rule applies: `kill` ends the node's thread", NULL,
                      "a paused node would remember its lease and when its vote expires. A killed "
                      "one forgets both, which is why it waits after a revival",
-                     "ringleader list statements: kill, revive" },
+                     "ringleader list statements faults" },
     [EVENT_PAUSE] = { "no rule applies: `pause` stops the node where it is",
                       "its clock keeps running, so its vote and any lease can expire during the "
                       "pause",
                       "had it been killed, it would forget its lease and when its vote expires",
-                      "ringleader list statements: pause" },
+                      "ringleader list statements faults" },
     [EVENT_RESUME] = { "no rule applies: `resume` lets the node continue where it stopped",
                        "if it was the leader and its lease has expired, it steps down before it "
                        "reads any message",
                        "reading a message first could renew an expired lease while another "
                        "node leads",
-                       "ringleader list statements: resume" },
+                       "ringleader list statements faults" },
     [EVENT_LEADER_WRITE] = { "a leader sends a write only if its lease is valid at that instant",
                              NULL,
                              "with an expired lease it must not write: see the properties single "
@@ -343,7 +343,7 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                            "membership-delay)",
                            "ringleader help protocol; src/core/election/membership.c" },
     [EVENT_EXPECT] = { "an expectation of the scenario",
-                       .reference = "ringleader list statements" },
+                       .reference = "ringleader list statements expect" },
     [EVENT_VIOLATION] = { .what_if =
                               "with a quorum, no broken rule and clocks within the allowed drift, "
                               "the model checker finds no such case",
@@ -566,7 +566,7 @@ static void explain_election(const struct state *state, const struct explanation
         explanation_add_what_if(
             out, "beyond a drift of %d ppm, a lease may outlast the votes that it rests on",
             (int)state->cluster.timers.drift_ppm);
-        explanation_add_reference(out, "ringleader list statements: drift");
+        explanation_add_reference(out, "ringleader list statements faults");
     }
 }
 

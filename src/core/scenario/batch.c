@@ -28,7 +28,7 @@ static uint32_t find_header_line(const struct scenario *scenario) {
         return scenario->extras[0].line;
     if (scenario->intended_for[0] != '\0')
         return 1;
-    return scenario->needs_line > 0 ? scenario->needs_line : scenario->comparison_line;
+    return scenario->needs_line;
 }
 
 /* Returns why a batch cannot contain the line, or NULL. */

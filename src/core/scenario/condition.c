@@ -30,9 +30,10 @@
 #include "core/trace/term.h"
 
 const struct condition_info condition_info[] = {
-#define X(symbol, words, takes, bits, rest, help)                                                  \
+#define X(symbol, listed, words, takes, bits, rest, help)                                          \
     [CONDITION_##                                                                                  \
-        symbol] = { words, words rest, help, .arguments = ARGUMENTS_##takes, .flags = (bits) },
+        symbol] = { words,           words rest,       help, .arguments = ARGUMENTS_##takes,       \
+                    .flags = (bits), .listing = listed },
     CONDITIONS(X)
 #undef X
 };
@@ -486,10 +487,8 @@ bool condition_prepare(struct condition_watch *self, const struct condition *con
         return health_checks(state)->request(state, out);
 
     const struct condition_meter *meter = meter_of(state);
-    const bool is_metered =
-        condition->kind == CONDITION_OUTAGE || condition->kind == CONDITION_NO_SPLIT_BRAIN;
     self->has_requested_measurement =
-        is_metered && meter->request != NULL && meter->request(state, out);
+        condition->kind == CONDITION_OUTAGE && meter->request != NULL && meter->request(state, out);
     return self->has_requested_measurement;
 }
 
@@ -601,8 +600,6 @@ static bool is_unelectable_group(const struct condition *self, const struct stat
 
 bool condition_is_vacuous(const struct condition *self, const struct condition_watch *watch,
                           const struct state *state, int64_t now_us) {
-    if (self->kind == CONDITION_CUSTOM)
-        return custom_forecast(self, watch, state, now_us) == FORECAST_VACUOUS;
     return is_unelectable_group(self, state, resolve(self, AMONG, watch, state, now_us));
 }
 
@@ -615,12 +612,6 @@ static bool has_caught_up(const struct condition *self, const struct condition_w
 
     const struct condition_query query = query_of(self, watch, state, now_us);
     return meter_of(state)->has_caught_up(&query, watch, recheck_us);
-}
-
-/* Returns true if there has been a split brain, even one too short to measure. */
-static bool had_split_brain(const struct summary *summary) {
-    return summary->split_brain_us > 0 || summary->is_ongoing[SUMMARY_SPLIT_BRAIN] ||
-           summary->is_split_instantaneous;
 }
 
 /* Returns the longest outage since watch->outages_from_us, including an ongoing one. */
@@ -663,13 +654,6 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     case CONDITION_SINGLE:
         found = set_intersect(leaders, state_running(state));
         return !set_is_empty(found) && !state_leaders_conflict(state, found);
-    case CONDITION_NO_SPLIT_BRAIN: {
-        if (!has_caught_up(self, watch, state, now_us, &watch->recheck_us))
-            return false;
-
-        const struct summary summary = summary_of(state, now_us);
-        return summary.split_brain_us == 0 && !had_split_brain(&summary);
-    }
     case CONDITION_NEVER:
         return set_is_empty(leaders); /* the selectors may match no node until the end */
     case CONDITION_STABLE:
@@ -843,15 +827,6 @@ bool condition_is_unsatisfiable(const struct condition_watch *self,
                                 int64_t now_us) {
     if (condition->kind == CONDITION_CUSTOM)
         return custom_forecast(condition, self, state, now_us) == FORECAST_FAILED;
-    if (condition->kind == CONDITION_NO_SPLIT_BRAIN) {
-        int64_t recheck_us;
-        const struct summary summary = summary_of(state, now_us);
-        return had_split_brain(&summary) ||
-               (summary.split_brain_us == SUMMARY_UNMEASURED &&
-                summary.leadership != LEADERSHIP_NEVER &&
-                (!self->has_requested_measurement ||
-                 has_caught_up(condition, self, state, now_us, &recheck_us)));
-    }
     if (condition->kind != CONDITION_OUTAGE)
         return false;
 
@@ -915,9 +890,6 @@ struct condition_interval condition_failure_interval(const struct condition *sel
     const enum condition_forecast forecast = custom_forecast(self, watch, state, now_us);
     if (forecast == FORECAST_FAILING || forecast == FORECAST_FAILED ||
         needs_broken_node(self, watch, state, now_us))
-        return not_timing_related;
-    if (self->kind == CONDITION_NO_SPLIT_BRAIN &&
-        condition_is_unsatisfiable(watch, self, state, now_us))
         return not_timing_related;
 
     /* Slowness can cause an election, but cannot let a minority win it. */
@@ -1052,14 +1024,8 @@ void condition_explain(const struct condition *self, const struct condition_watc
     if (evaluator->explain != NULL && !has_empty_list(who, among))
         evaluator->explain(&query, watch, out);
 
-    if (self->kind == CONDITION_NO_SPLIT_BRAIN &&
-        condition_is_unsatisfiable(watch, self, state, now_us)) {
-        const struct summary summary = summary_of(state, now_us);
-        text_append(out, "; ");
-        summary_describe_metric(&summary, SUMMARY_SPLIT_BRAIN, out);
-    } else if (watch->has_requested_measurement) {
+    if (watch->has_requested_measurement)
         meter_of(state)->explain(&query, watch, out);
-    }
 
     if (self->kind == CONDITION_OUTAGE && state->availability.failovers.leader == NODE_NONE) {
         text_append(out, "; no first leader was elected");

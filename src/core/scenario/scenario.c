@@ -57,8 +57,7 @@ static bool begins_with_time(const struct reader *in) {
 
 /* Returns true if the line is a statement, rather than a setting or metadata. */
 static bool is_timed(const struct reader *in, const struct scenario *scenario) {
-    static const char *const untimed_keywords[] = { "beside", "demands", "needs", "requires",
-                                                    "suits" };
+    static const char *const untimed_keywords[] = { "demands", "needs", "requires", "suits" };
     for (size_t i = 0; i < COUNT_OF(untimed_keywords); i++) {
         if (reader_word_equals(in, untimed_keywords[i]))
             return false;
@@ -108,8 +107,7 @@ static bool read_extra_requirement(struct reader *in, uint32_t line, struct scen
            reader_rest_of_line(in, extra->text + length, sizeof extra->text - length);
 }
 
-/* Reads a header line: `program NAME`, `beside SETTINGS` (the comparison cluster), or any other
- * setting. */
+/* Reads a header line: `program NAME`, or any other setting. */
 static bool read_header(struct reader *in, uint32_t line, struct scenario *out) {
     struct settings *header = &out->settings;
     if (!settings_have(header, SETTING_PROGRAM) && consume_word(in, "program")) {
@@ -123,14 +121,7 @@ static bool read_header(struct reader *in, uint32_t line, struct scenario *out) 
                reader_fail_with(in, SCENARIO_ONLY_EXAMPLES);
     }
 
-    if (out->comparison_line > 0 && reader_word_equals(in, "beside"))
-        return reader_fail_with(in, "`beside` is specified twice");
-    if (!consume_word(in, "beside"))
-        return settings_read(header, in, line);
-
-    out->comparison_line = line;
-    out->comparison_column = reader_column(in);
-    return reader_rest_of_line(in, out->comparison, sizeof out->comparison);
+    return settings_read(header, in, line);
 }
 
 static bool read_requirements(struct reader *in, uint32_t line, struct scenario *out) {

@@ -19,12 +19,13 @@
 #include "core/trace/subject.h"
 
 static const struct setting_info common_settings[] = {
-#define X(symbol, member, type, word, short_option, argument, help)                                \
+#define X(symbol, listed, member, type, word, short_option, argument, help)                        \
     { word,                                                                                        \
       argument,                                                                                    \
       help,                                                                                        \
       VALUE_##type,                                                                                \
       member,                                                                                      \
+      .listing = listed,                                                                           \
       .option_letter = (short_option),                                                             \
       .is_option = (SETTINGS_WITHOUT_OPTION >> SETTING_##symbol & 1) == 0 },
 #define AT SETTING_MEMBER

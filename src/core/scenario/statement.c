@@ -37,53 +37,72 @@ static const char *const keywords[STATEMENT_KIND_COUNT] = {
 };
 
 /* clang-format off */
-const char *const statement_help[][2] = {
-    { "expect CONDITION [within D]",
-      "fails unless the condition becomes true within D (default: 20P, or a real system's wait "
-      "timeout)" },
-    { "expect CONDITION for D", "fails unless the condition is true from now on, for D" },
-    { "expect outage below D",
-      "fails if an outage lasted D or longer; during an outage, it waits for the result" },
-    { "repair [within D]",
-      "ends every fault, runs the operator procedures that a real system needs after them, and "
-      "then acts as `expect ready`" },
-    { "say [TEXT]", "text for the reader; consecutive lines are one page, turned with Enter" },
-    { "ask COMMAND", "asks the reader to issue this command; `run` issues it automatically" },
-    { "wait CONDITION [for D]",
-      "waits until the condition is true, or has been for D; never fails, but notes a timeout" },
-    { "wait key [KEY]", "waits for this key (default: Enter); `run` skips it" },
-    { "choice TEXT",
-      "an answer to the page's question, 2 to 4 in a row; the reader picks one by its number" },
-    { "answer N", "the N-th choice of the last question is the correct one" },
-    { "riddle CONDITION",
-      "the reader tries to make this true; the solution follows, up to an `expect` of the same "
-      "condition" },
-    { "stop-clock", "on this page the clock stops while it waits for the reader" },
-    { "slow N", "on this page the clock runs at least N times slower" },
-    { "hide WORD, ...",
-      "the main page leaves out whatever has one of these words, until a `say` has used it" },
-    { "end", "stop here, without waiting for the effect of the last fault" },
-    { NULL },
-};
-
-const char *const statement_context_help[][2] = {
-#define X(symbol, word, help) { word, "WHO: " help },
-    SELECTORS(X)
-#undef X
-    { "for each X", "the lines up to `done` run once for each node, which X stands for" },
-    { "repeat N", "the lines up to `done` run N times" },
-    { "built-in STATEMENT", "this line applies only to the built-in election" },
-    { "needs WHAT", "the scenario needs this feature of the built-in election" },
-    { "requires WORD...",
-      "a real system or service without one of these is rejected (help scenarios)" },
-    { "suits WHOM", "the programs that the scenario is intended for; shown when one fails" },
-    { "demands TEXT", "what the `expect` lines below it require beyond a correct election" },
-    { "program NAME", "header: the nodes run this example program (list nodes)" },
-    { "beside SETTINGS", "header: the dashboard shows a second cluster, as with --compare" },
+const struct syntax_help statement_help[] = {
+    { "name WORD", "header: the scenario's name", TOPIC(GENERAL) },
+    { "program NAME", "header: the nodes run this example program (list nodes)", TOPIC(GENERAL) },
+    { "for each X", "the lines up to `done` run once for each node, which X stands for",
+      TOPIC(GENERAL) },
+    { "repeat N", "the lines up to `done` run N times", TOPIC(GENERAL) },
+    { "end", "stop here, without waiting for the effect of the last fault", TOPIC(GENERAL) },
     { "2P, 0.5H, 1TH ...",
       "DUR, D: multiples of a timer. P is the vote timeout, H the heartbeat interval, L the lease, "
-      "E the pre-vote interval, TH the hop timeout, d a hop, and R a round of the ring" },
-    { NULL },
+      "E the pre-vote interval, TH the hop timeout, d a hop, and R a round of the ring",
+      TOPIC(GENERAL) },
+
+    { "kill WHO... mid-answer",
+      "a program is killed between two lines of a multi-line response, usually one that stores "
+      "(not always the next response)", TOPIC(NODES) },
+    { "pause WHO... before-write",
+      "the node pauses between its next check of the lease and its write", TOPIC(ELECTION) },
+    { "repair [within D]",
+      "ends every fault, runs a real system's operator procedures, and then acts as `expect ready`",
+      COMMON(FAULTS) },
+
+    { "expect CONDITION [within D]",
+      "fails unless the condition becomes true within D (default: 20P, or a real system's "
+      "wait-timeout)", COMMON(EXPECT) },
+    { "expect CONDITION for D", "fails unless it is true from now on, for D", COMMON(EXPECT) },
+    { "expect outage below D",
+      "fails if an outage lasted D or longer; during an outage, it waits for the result",
+      TOPIC(EXPECT) },
+    { "wait CONDITION [for D]",
+      "waits until the condition is true, or has been for D; never fails, but notes a timeout",
+      TOPIC(EXPECT) },
+
+    { "say [TEXT]", "text for the reader; consecutive lines are one page, turned with Enter",
+      TOPIC(LESSONS) },
+    { "ask COMMAND", "asks the reader to issue this command; `run` issues it automatically",
+      TOPIC(LESSONS) },
+    { "wait key [KEY]", "waits for this key (default: Enter); `run` skips it", TOPIC(LESSONS) },
+    { "choice TEXT",
+      "an answer to the page's question, 2 to 4 in a row; the reader picks one by its number",
+      TOPIC(LESSONS) },
+    { "answer N", "the N-th choice of the last question is the correct one", TOPIC(LESSONS) },
+    { "riddle CONDITION",
+      "the reader tries to make this true; the solution follows, up to an `expect` of the same "
+      "condition", TOPIC(LESSONS) },
+    { "stop-clock", "on this page the clock stops while it waits for the reader", TOPIC(LESSONS) },
+    { "slow N", "on this page the clock runs at least N times slower", TOPIC(LESSONS) },
+    { "hide WORD, ...",
+      "the main page leaves out whatever has one of these words, until a `say` has used it",
+      TOPIC(LESSONS) },
+    { "built-in STATEMENT", "this line applies only to the built-in election", TOPIC(LESSONS) },
+    { "needs WHAT", "the scenario needs this feature of the built-in election", TOPIC(LESSONS) },
+    { "requires WORD...",
+      "a real system or service without one of these is rejected (help scenarios)",
+      TOPIC(LESSONS) },
+    { "suits WHOM", "the programs that the scenario is intended for; shown when one fails",
+      TOPIC(LESSONS) },
+    { "demands TEXT", "what the `expect` lines below it require beyond a correct election",
+      TOPIC(LESSONS) },
+    {},
+};
+
+const struct syntax_help selector_help[] = {
+#define X(symbol, listed, word, help) { word, help, listed },
+    SELECTORS(X)
+#undef X
+    {},
 };
 /* clang-format on */
 

@@ -82,8 +82,6 @@ static enum feature feature_of(const struct command *command) {
         return FEATURE_SHUTDOWN;
     case COMMAND_DISK:
         return command_fills_volume(command) ? FEATURE_VOLUME : FEATURE_DISK;
-    case COMMAND_UNPLUG:
-        return command->is_ifdown ? FEATURE_IFDOWN : FEATURE_COUNT;
     case COMMAND_PAUSE:
         return command->before_write ? FEATURE_BEFORE_WRITE : FEATURE_COUNT;
     default:

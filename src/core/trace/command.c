@@ -10,12 +10,12 @@
 #include "core/base/time.h"
 #include "core/trace/subject_trace.h"
 
-#define X(symbol, word, argument_shape, bits, syntax, help)                                        \
-    { word, syntax, help, .shape = (argument_shape), .traits = (bits) },
+#define X(symbol, listed, word, argument_shape, bits, syntax, help)                                \
+    { word, syntax, help, .shape = (argument_shape), .traits = (bits), .listing = listed },
 const struct command_info command_info[] = { COMMANDS(X) };
 #undef X
 
-#define X(symbol, word, help) word,
+#define X(symbol, listed, word, help) word,
 static const char *const selector_names[] = { SELECTORS(X) };
 #undef X
 
@@ -160,8 +160,6 @@ void command_print_unresolved(const struct command *command,
 
     if (command_is_deferred(command))
         text_appendf(out, " %s", deferral_keywords[command->kind]);
-    if (command->kind == COMMAND_UNPLUG && command->is_ifdown)
-        text_append(out, " ifdown");
     if (shape == SHAPE_DRIFT)
         text_appendf(out, " %s",
                      command->drift_ppm != 0 ? short_percent(command->drift_ppm).data : "0");
@@ -393,8 +391,6 @@ static bool read_arguments(struct reader *in, struct command *out,
             return false;
         if (out->kind == COMMAND_KILL)
             out->mid_response = reader_word(in, deferral);
-        if (out->kind == COMMAND_UNPLUG)
-            out->is_ifdown = reader_word(in, "ifdown");
         if (out->kind == COMMAND_PAUSE)
             out->before_write = reader_word(in, deferral);
         return true;

@@ -471,8 +471,7 @@ static void apply_input(struct expander *self, struct action action, uint32_t in
     if (action.kind == ACTION_INJECT && is_noop(explorer, step))
         return;
 
-    const bool crashes =
-        has_fault_budget(self, KILL_UNIT) && !explorer->check->config.has_atomic_responses;
+    const bool crashes = has_fault_budget(self, KILL_UNIT);
     for (const uint32_t count = crashes ? step->outcome_count : 1; action.outcome < count;
          action.outcome++) {
         const struct step_outcome *outcome = &step->outcome[action.outcome];

@@ -91,8 +91,7 @@ static bool skip_row(struct survey *self, struct run_order order) {
 
 static bool has_next_link(const struct survey *self) {
     const int part = (int)self->next_link.part, links = self->shared->link_count;
-    return part > 0 && part < self->request->link_rows_max &&
-           part < links + self->shared->can_move_leader;
+    return part > 0 && part < links + self->shared->can_move_leader;
 }
 
 static enum campaign_next next_fault(struct survey *self, struct campaign_run *run) {
@@ -131,7 +130,6 @@ static void add_repeat_command(struct results *results, const struct survey_row 
                                struct entry *entry) {
     const struct command_line_edits changes = {
         .with = { { .name = "only", .text = row->plan.fault->name } },
-        .unmet_needs = UNMET_UNLESS(LINK_CUT, text_equal(row->plan.fault->name, "link-cut")),
     };
 
     entry->repeat_command = results_format_command(results, &changes);

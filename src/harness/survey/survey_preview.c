@@ -124,7 +124,7 @@ static void add_row(struct preview *self, const struct fault_template *fault) {
         return; /* the other links are added only by the first */
 
     int rows = 1;
-    for (int part = 1; part < parts && part < request->link_rows_max; part++)
+    for (int part = 1; part < parts; part++)
         rows += !skip_row(self, fault, part);
     if (self->row_count == 0)
         document_add(&self->document, BLOCK_TABLE, SURVEY_HEADING "\twhat happens");

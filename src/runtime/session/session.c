@@ -574,7 +574,7 @@ static void update_progress(struct session *self) {
     if (!waits)
         return;
 
-    /* The progress line shows real time, which differs from cluster time with --speed. */
+    /* The progress line shows real time, which differs from cluster time at another speed. */
     const int64_t permille = self->engine.speed_permille != 0 ? self->engine.speed_permille : 1000;
     const int64_t span_us = time_max(wait.until_us, wait.since_us) - wait.since_us;
     const int64_t limit_us = wait.until_us == TIME_NEVER ? TIME_NEVER : span_us / permille * 1000;

@@ -22,7 +22,6 @@
 #include "runtime/io/print.h"
 #include "runtime/io/file_type.h"
 #include "runtime/session/catalog.h"
-#include "runtime/session/comparison.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/threads/memory.h"
 #include "runtime/threads/waiting.h"
@@ -44,23 +43,11 @@ static bool runs_only_builtins(const struct settings *settings) {
     return program != NULL && text_equal(program->name, settings->programs.command);
 }
 
-/* Adds an error if the scenario selects a program, or a comparison cluster, that an untrusted file
- * may not choose. */
+/* Adds an error if the scenario selects a program that an untrusted file may not choose. */
 static void check_only_builtins(const struct scenario *scenario, struct diagnostics *diagnostics) {
-    struct settings second;
-    struct statement_error error;
-    const uint32_t line = scenario->comparison_line, column = scenario->comparison_column;
     if (!runs_only_builtins(&scenario->settings))
         diagnostics_add(diagnostics, EXIT_USAGE, scenario->settings.line[SETTING_PROGRAM],
                         scenario->program_column, SCENARIO_ONLY_EXAMPLES);
-    if (line == 0)
-        return;
-
-    /* An error's column counts from 1 within the value, which begins at `column` of the line. */
-    if (!comparison_parse(&second, scenario->comparison, &error))
-        diagnostics_add(diagnostics, EXIT_USAGE, line, column + error.column - 1, error.message);
-    else if (!runs_only_builtins(&second))
-        diagnostics_add(diagnostics, EXIT_USAGE, line, column, SCENARIO_ONLY_EXAMPLES);
 }
 
 /* Returns a description of the text if it is a trace or JSON results, otherwise NULL. */
@@ -75,7 +62,7 @@ static const char *detect_non_scenario(const char *bytes, size_t length) {
 
 static bool is_empty(const struct scenario *scenario) {
     return scenario->count == 0 && scenario->settings.specified_mask == 0 &&
-           scenario->comparison_line == 0 && scenario->needs_line == 0;
+           scenario->needs_line == 0;
 }
 
 /* Parses and checks the text of the scenario that diagnostics->source names.  Returns it in memory

@@ -50,8 +50,7 @@ static void inject_reset(struct connections *connections, uint8_t to, const uint
 }
 
 void virtual_network_init(struct virtual_network *self, struct host *host,
-                          struct impact_counter *impacts, const struct addresses *addresses) {
-    self->addresses = addresses;
+                          struct impact_counter *impacts) {
     self->host = host;
     self->impacts = impacts;
     self->node_count = host->header.cluster.node_count;
@@ -244,30 +243,6 @@ void virtual_network_sync_carriers(struct virtual_network *self) {
         sync_carrier(self, id);
 }
 
-/* Takes down the interfaces named by an `ifdown` command, and brings up those that are no longer
- * unplugged. */
-static void sync_interfaces(struct virtual_network *self, const struct command *command) {
-    const struct network *network = &self->host->sim.network;
-    const bool is_ifdown_command = command->kind == COMMAND_UNPLUG && command->is_ifdown;
-
-    for (uint8_t id = 0; id < self->node_count; id++) {
-        struct virtual_interface *interface = &self->interfaces[id];
-        const bool is_down =
-            set_has(network->cuts.unplugged, id) &&
-            (interface->is_ifdown || (is_ifdown_command && set_has(command->nodes, id)));
-        if (!network->node[id].alive || is_down == interface->is_ifdown)
-            continue;
-
-        interface->is_ifdown = is_down;
-        const struct sandbox_place place = { id, self->addresses->generation[id], self->node_count,
-                                             system_setup(&self->host->header)->movable_addresses };
-        if (!sandbox_set_interface(interface->packet_fd, place, !is_down))
-            host_report_error(
-                self->host, id,
-                text_temp("cannot change the interface of %s: %s", node_name(id), strerror(errno)));
-    }
-}
-
 void virtual_network_sync_links(struct virtual_network *self, const struct command *command) {
     struct network *network = &self->host->sim.network;
     const enum rules_change change = packet_rules_apply_command(&self->firewall.rules, command);
@@ -279,7 +254,6 @@ void virtual_network_sync_links(struct virtual_network *self, const struct comma
             &self->host->sim.network, NOTE_WARNING,
             text_temp("`unblock` found no matching rule on %s", short_names(command->nodes).data));
 
-    sync_interfaces(self, command);
     external_client_update(&self->external, &network->cuts, command,
                            set_first(query_leaders(self->host)));
 }

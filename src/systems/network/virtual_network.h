@@ -18,19 +18,16 @@
 #include "systems/network/external_client.h"
 #include "systems/network/traffic.h"
 #include "systems/node/impact_counter.h"
-#include "systems/subject/trace/addresses.h"
 #include "systems/subject/trace/writes.h"
 
 struct virtual_interface {
     int packet_fd;        /* the sandbox's packet socket, owned; -1: none */
-    bool is_ifdown;       /* an `ifdown` command took it down since the node started */
     bool is_carrier_down; /* its carrier was removed since the node started */
 };
 
 struct virtual_network {
-    struct host *host;                 /* borrowed */
-    struct impact_counter *impacts;    /* borrowed */
-    const struct addresses *addresses; /* borrowed */
+    struct host *host;              /* borrowed */
+    struct impact_counter *impacts; /* borrowed */
     uint8_t node_count;
     struct virtual_interface interfaces[SANDBOXES_MAX];
     struct traffic_sampler traffic;
@@ -42,7 +39,7 @@ struct virtual_network {
 
 /* Initializes a zeroed network with no sandboxes attached. */
 void virtual_network_init(struct virtual_network *self, struct host *host,
-                          struct impact_counter *impacts, const struct addresses *addresses);
+                          struct impact_counter *impacts);
 
 /* Sets the port labels (see traffic_init()).  Call before the first frame.  The user's application
  * is assumed to connect to the first port.  Returns ERR_USAGE if `ports` is malformed. */

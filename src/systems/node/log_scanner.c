@@ -113,7 +113,7 @@ void log_scanner_handle_truncation(struct log_scanner *self, uint8_t node) {
 /* A search that repeats the previous one resumes after the line that it found. */
 static void begin_search(struct log_scanner *self, const struct command *search) {
     const struct system_command *fields = system_command(search);
-    const bool is_onward = fields->search_span == SEARCH_UNTIL_FOUND;
+    const bool is_onward = !fields->is_since_start;
     const bool resumes =
         self->may_resume && is_onward &&
         text_equal(fields->search_text, system_command(&self->search)->search_text);
@@ -125,8 +125,7 @@ static void begin_search(struct log_scanner *self, const struct command *search)
     for (uint8_t node = 0; node < NODES_MAX && !resumes; node++) {
         for (int i = 0; i < self->node[node].count; i++) {
             struct scanned_log *log = &self->node[node].log[i];
-            log->next_offset =
-                fields->search_span == SEARCH_SINCE_START ? log->start_offset : log->command_offset;
+            log->next_offset = is_onward ? log->command_offset : log->start_offset;
         }
     }
 }
@@ -239,7 +238,7 @@ static void scan_all_nodes(struct log_scanner *self, int64_t now_us) {
     }
 
     self->next_scan_us = has_more ? now_us : now_us + LOG_SCANNER_INTERVAL_US;
-    if (!has_more && system_command(&self->search)->search_span != SEARCH_UNTIL_FOUND)
+    if (!has_more && system_command(&self->search)->is_since_start)
         emit_result(self, incomplete_node == NODE_NONE ? SEARCH_ABSENT : SEARCH_INCOMPLETE,
                     incomplete_node, "");
 }

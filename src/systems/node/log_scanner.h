@@ -32,7 +32,7 @@ struct log_scanner {
     struct host *host; /* borrowed; set this and zero the rest */
     struct command search;
     bool is_searching;
-    bool may_resume; /* the last search was SEARCH_UNTIL_FOUND, and no command has come since */
+    bool may_resume; /* the last search was not `so-far`, and no command has come since */
     int64_t next_scan_us;
     struct node_logs {
         int count;

@@ -411,18 +411,6 @@ bool sandbox_set_carrier(int packet_fd, bool has_carrier) {
     return configure(packet_fd, veth_peer, SIOCSIFFLAGS, peer);
 }
 
-bool sandbox_set_interface(int packet_fd, struct sandbox_place place, bool is_up) {
-    const struct ifreq none = { .ifr_addr = address("0.0.0.0") };
-    if (is_up)
-        return configure_interfaces(packet_fd, place);
-
-    /* Each request removes the first address, and a second one may then take its place. */
-    bool ok = configure(packet_fd, interface, SIOCSIFFLAGS, (struct ifreq){ .ifr_flags = 0 });
-    while (ok && configure(packet_fd, interface, SIOCGIFADDR, none))
-        ok = configure(packet_fd, interface, SIOCSIFADDR, none);
-    return ok;
-}
-
 bool sandbox_allow_low_ports(void) {
     return write_file("/proc/sys/net/ipv4/ip_unprivileged_port_start", "0");
 }
@@ -545,12 +533,6 @@ bool sandbox_set_carrier(int packet_fd, bool has_carrier) {
     return false;
 }
 
-bool sandbox_set_interface(int packet_fd, struct sandbox_place place, bool is_up) {
-    (void)packet_fd;
-    (void)place;
-    (void)is_up;
-    return false;
-}
 #endif
 
 /* A message over a local socket, with space for descriptors. */

@@ -68,9 +68,6 @@ void sandbox_prefer_local_listeners(void);
 /* Removes or restores the carrier of a sandbox's interface, from outside the sandbox.  Addresses,
  * routes and permanent ARP entries stay. */
 bool sandbox_set_carrier(int packet_fd, bool has_carrier);
-/* Takes the interface down and removes its addresses, or restores its initial configuration.  Call
- * from outside the sandbox. */
-bool sandbox_set_interface(int packet_fd, struct sandbox_place place, bool is_up);
 /* Enters the sandbox opened by the process `opener`.  Only children join its PID namespace.  Keeps
  * the working directory if it exists there. */
 bool sandbox_enter(pid_t opener);

@@ -89,10 +89,9 @@ static void adapt_to_example(struct settings *settings, const struct scenario *s
     if (tui->fill_most_capable_header != NULL)
         tui->fill_most_capable_header(&run);
 
-    /* Lessons, and scenarios that name a program or a comparison cluster, need their own nodes. */
+    /* Lessons, and scenarios that name a program, need their own nodes. */
     const bool needs_specific_nodes = builtin != NULL && (builtin - builtins < lesson_count() ||
-                                                          settings_have(header, SETTING_PROGRAM) ||
-                                                          scenario->comparison_line > 0);
+                                                          settings_have(header, SETTING_PROGRAM));
     struct statement_error error;
     settings->specified_mask &=
         ~(header->specified_mask & (SETTING_BIT(SEED) | SETTING_BIT(ENGINE)));
@@ -162,21 +161,6 @@ static bool prepare(struct next_run *self) {
 
     if (self->header.engine != ENGINE_SIM && sys_threads_unavailable_reason() != NULL)
         diagnostics_add(diagnostics, EXIT_USAGE, 0, 0, sys_threads_unavailable_reason());
-
-    /* A scenario may request a comparison cluster, unless the user has already decided. */
-    if (scenario != NULL && scenario->comparison_line > 0 && !self->is_restart &&
-        !self->has_comparison) {
-        struct statement_error error;
-        struct trace_header header;
-        struct err_info comparison_error;
-        self->has_comparison = comparison_parse(&self->comparison, scenario->comparison, &error);
-        /* Build the comparison cluster's header only to detect errors early. */
-        struct settings overrides = self->comparison;
-        if (diagnostics->exit_code == EXIT_PASS &&
-            !comparison_make_header(&self->header, &overrides, &header, &comparison_error))
-            diagnostics_add(diagnostics, EXIT_USAGE, scenario->comparison_line,
-                            scenario->comparison_column, comparison_error.text);
-    }
 
     return diagnostics->exit_code == EXIT_PASS;
 }

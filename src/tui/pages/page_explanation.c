@@ -286,7 +286,6 @@ static const struct key_binding keys[] = {
 };
 
 const struct page explanation_page = {
-    .name = "why",
     .title = "Why?",
     .kind = PAGE_SHEET,
     .passes_fault_keys = true,

@@ -104,11 +104,10 @@ static void add_statements(struct help *help) {
     const struct command_info *command;
     for (int i = 0; (command = subjects_command_at(i)) != NULL; i++)
         add_syntax(help, command->keyword, command->syntax, command->help);
-    /* Each row is a syntax and its help; of these only `expect` also works at the prompt. */
-    for (int i = 0; statement_help[i][0] != NULL; i++) {
-        const char *syntax = statement_help[i][0];
-        if (text_starts_with(syntax, "expect"))
-            add_syntax(help, "expect", syntax, statement_help[i][1]);
+    /* Of the other statements, only `expect` also works at the prompt. */
+    for (const struct syntax_help *row = statement_help; row->syntax != NULL; row++) {
+        if (text_starts_with(row->syntax, "expect"))
+            add_syntax(help, "expect", row->syntax, row->help);
     }
 
     help->heading = "Conditions of expect, wait and until";

@@ -65,19 +65,3 @@ void page_close_overlays(struct dashboard *d) {
     while (d->overlay_count > 0)
         page_close(d);
 }
-
-bool page_open_named(struct dashboard *d, const char *name) {
-    for (const struct page *const *at = d->page_set->pages; *at != NULL; at++) {
-        const struct page *page = *at;
-        if (page->name == NULL || strcmp(page->name, name) != 0)
-            continue;
-        if (page->kind != PAGE_FULL)
-            page_close_overlays(d);
-        if (page->kind == PAGE_FULL || page->open == NULL || page->open(d))
-            page_open(d, page);
-
-        return true;
-    }
-
-    return false;
-}

@@ -3,9 +3,9 @@
 import { launch } from './dashboard.js';
 import { notice } from './announce.js';
 
-const FLAGS = 'readonly ascii no-color'.split(' ');
+const FLAGS = 'readonly ascii'.split(' ');
 const WITH_VALUE = `nodes quorum seed break engine names overlap recover max-downtime scenario at
-  view beside speed theme`.split(/\s+/);
+  speed theme`.split(/\s+/);
 const SETTINGS = `hop heartbeat lease vote-timeout pre-vote-interval hop-timeout drift unsafe ring
   leader-sends`.split(/\s+/);
 const NAME = /^(?!run$)\w[\w.-]*$/; // of a scenario, or `course`: no path

@@ -122,7 +122,7 @@ def check_cell(command, subject, option, context, expected):
 
 
 def all_options():
-    texts = [run_with(command, "--help")[2] for command in COMMANDS] + [run("list", "settings")[2]]
+    texts = [run_with(command, "--help")[2] for command in COMMANDS] + [run("list", "settings", "all")[2]]
     return set(re.findall(r"--(?:set )?[a-z][a-z-]+", " ".join(texts))) - {"--set", "--help", "--version", "--headless"}
 
 

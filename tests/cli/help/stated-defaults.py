@@ -95,7 +95,7 @@ for name, line in (("short.ring", "100ms end"), ("instant.ring", "1ms end"), ("s
         print(line, file=file)
 output("run", *SIM.replace("--trace -", "--trace short.jsonl").split())
 
-SETTINGS, REFERENCE = output("list", "settings"), output("list", "reference")
+SETTINGS, REFERENCE = output("list", "settings", "all"), output("list", "reference")
 commands = re.findall(r"^  ([a-z]+) ", output("help").split("\nCommands")[1].split("\n\n")[0], re.M)
 stated = {command: stated_defaults(command) for command in commands}
 

@@ -70,9 +70,11 @@ def problems_of(case, subject):
 
 def vocabulary(kind):
     """Returns the words with which each item of this kind begins in the list of statements."""
-    listed = subprocess.check_output(["ringleader", "list", "statements"], text=True)
+    listed = subprocess.check_output(["ringleader", "list", "statements", "all"], text=True)
+    [section] = re.findall(rf"^{kind} is .*?\n\n", listed, re.MULTILINE | re.DOTALL)
+    labelled = re.findall(rf"^  (\S.*?)\s+{kind}: ", listed, re.MULTILINE)  # in other sections
     return [re.match(r"[a-z]+( [a-z]+)*", syntax)[0].removesuffix(" for")
-            for syntax in re.findall(rf"^  (\S.*?)\s+{kind}: ", listed, re.MULTILINE)]
+            for syntax in re.findall(r"^  (\S.{,25})", section, re.MULTILINE) + labelled]
 
 
 def gaps_of(cases, conditions, groups):

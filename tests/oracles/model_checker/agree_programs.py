@@ -18,7 +18,6 @@ import plain_programs
 EXAMPLES = """
 vote-and-term    forgetful             -n 2 --set terms=1,property=vote-and-term
 election-safety  votes-before-storing  -n 3 --set terms=1,duplicates=0,property=election-safety
-+holds           votes-before-storing  -n 3 --set terms=1,duplicates=0,property=election-safety,atomic-replies
 +election-safety forgets-its-vote      -n 3 --set terms=1,duplicates=0,property=election-safety
 +holds           raft                  -n 2 --set terms=2,losses=1,resigns=1,property=election-safety,property=vote-and-term
 """

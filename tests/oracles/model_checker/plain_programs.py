@@ -107,7 +107,7 @@ class Search:
         if (term if isinstance(term, int) else term[0]) > self.options.terms:
             return
         for dest, body, body_text in lines:
-            if may_crash and state.kills and not self.options.atomic_replies:
+            if may_crash and state.kills:
                 yield self.killed(state, i)
             if dest != "ringleader":
                 state = self.sent(state, i, self.names.index(dest), body_text)
@@ -182,7 +182,6 @@ def search(arguments):
                     states=10**7)
     for name, default in defaults.items():
         parser.add_argument("--" + name, type=int, default=default)
-    parser.add_argument("--atomic-replies", action="store_true")
     parser.add_argument("--property", action="append", choices=["election-safety", "vote-and-term"])
     parser.add_argument("program", nargs="+")
 

@@ -25,7 +25,6 @@ head -n 60 t.jsonl > cut.jsonl
 "$program" test --only random --seeds 1..6 --shard 1/2 --set fault-time=1s --format json > sums
 "$program" test --only random --seeds 1..6 --shard 2/2 --set fault-time=1s --format json >> sums
 printf 'key C L\nsleep 100ms\n' > clicks
-printf 'nodes 2\nbeside quorum none\n' > beside.ring
 printf 'pass 500ms\nkey W K\npass 1s\ntype ":restart"\nkey Enter\npass 100ms\n' > keys
 mkdir -p night/a && echo 'leader  I lead as {me}' > own.logs && : > night/notes.md
 printf 'Mar  5 07:08:0%s h x[1]: I lead as a\n' 3 2 > night/a/x.log && printf 'no end' >> night/a/x.log
@@ -78,7 +77,7 @@ explain -q --format junit $traces/violates_single_leader.jsonl
 explain --at 2s t.jsonl
 explain -vv t.jsonl
 explain --format json results
-t.jsonl --at 2s --view why --no-terminal --keys screen
+t.jsonl --at 2s --no-terminal --keys screen
 run --engine sim --seed 1 --trace o.jsonl first-election
 run --engine sim --seed 1 --format json first-election
 run -q --engine threads -n 2 --format tap led.ring
@@ -98,7 +97,7 @@ explain t.jsonl
 list events
 run --engine sim --with as-is --with nodes=4 first-election
 --no-terminal --engine sim --seed 7 --keys keys
---no-terminal --engine sim --seed 7 --keys clicks beside.ring
+--no-terminal --engine sim --seed 7 --keys clicks -n 2 --compare quorum=none
 explain --report o.md - birch.log
 list properties
 test --only random --seeds 1..2 --break vote-timeout -n 2 -q --keep . --set shrink=no

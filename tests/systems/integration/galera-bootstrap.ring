@@ -6,7 +6,6 @@
 +0s  expect writes A within 10P
 +0s  kill A
 +0s  revive B
-+0s  call bootstrap B
-+0s  expect action fails
++0s  call bootstrap B # may fail
 +0s  call force-bootstrap B
 +0s  expect writes B within 10P

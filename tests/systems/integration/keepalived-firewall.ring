@@ -11,13 +11,11 @@
 +0s  block A icmp
 +0s  expect writes within 30P
 +0s  block A with external
-+1s  expect no writes for 2s
 +0s  expect writes B within 20P
 +0s  heal
 +0s  block B arp with external
 +0s  kill A
 +0s  expect writes C within 20P
-+0s  expect no writes for 2s
 +0s  heal
 +0s  expect writes within 30P
 # B hears C again, but C does not hear B.

@@ -1,6 +1,5 @@
 # A group follows DRBD and the gateway. The node whose fence device has a delay wins the fence race.
 # ringleader run pacemaker-config.ring --config tests/data/configs/corosync.conf --config tests/data/configs/cib.xml -- pacemaker dc-deadtime=5s
-+0s  expect never fenced A
 +0s  expect leader A within 10P
 +0s  block A icmp with external
 +0s  expect leader B within 10P
@@ -11,4 +10,3 @@
 +0s  expect leader A within 10P
 +0s  heal
 +0s  expect ready within 10P
-+0s  expect no split brain

@@ -102,7 +102,7 @@ static void number(const char *line, struct text *out) {
 TEST(each_kind_of_option_has_its_value) {
     SCRIPT(number,
            "time:     run --time 2m x                    => 120000000\n"
-           "speed:    run --speed 0.5 x                 => 500\n"
+           "speed:    --speed 0.5                       => 500\n"
            "format:   explain --format junit x          => 2\n"
            "at:       explain --at 0s x                 => 0\n"
            "size:     --size 100x30                     => 100 30\n"
@@ -209,9 +209,9 @@ TEST(a_bad_command_line_is_rejected_with_the_reason) {
            "run --time 3 x          => [...]a unit: us, ms, s or m[...]\n"
            "run --time -3ms x       => [...]a number and a unit[...]\n"
            "run --time 1000001s x   => [...]to 1000000s[...]\n"
-           "run --speed 0 x        => [...]0.01 to 10[...]\n"
-           "run --speed nan x      => [...]0.01 to 10[...]\n"
-           "run --speed 1,5 x      => [...]0.01 to 10[...]\n"
+           "--speed 0              => [...]0.01 to 10[...]\n"
+           "--speed nan            => [...]0.01 to 10[...]\n"
+           "--speed 1,5            => [...]0.01 to 10[...]\n"
            "run --quorum most x    => [...]expected one of active, majority or none[...]\n"
            "run --quorum majorty x => [...]did you mean `majority`? expected[...]\n"
            "run --engine check x   => [...]expected `threads` or `sim`[...]\n"

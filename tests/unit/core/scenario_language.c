@@ -57,32 +57,31 @@ static void reprint(const char *line, struct text *out) {
 }
 
 TEST(every_form_of_command_is_printed_as_it_was_read) {
-    FOR_EACH (text, "kill A", "kill A C J", "kill leader", "kill B leader", "kill all",
-              "kill A leader all", "revive all", "pause A B", "pause leader before-write",
-              "pause A before-write", "resume all", "partition A B | C D E",
-              "partition A | B | C | D | E | F | G | H | I | J", "partition A B",
-              "partition minority | majority", "partition A leader next | B others",
-              "cut others > leader", "cut A all", "heal next others", "delay 2TH leader > next",
-              "delay 0.125P", "loss 12.5 minority > majority", "isolate next majority",
-              "isolate leader", "isolate C D", "heal", "heal A B", "cut A B", "cut B > A",
-              "delay 40ms", "delay 250us A > B", "delay 0s", "loss 25", "loss 0.15 C > A",
-              "loss 100", "duplicate 0", "reorder 12.5 A > J", "drift A 2%", "drift A B -90%",
-              "drift leader 0.05%", "drift all 0", "disk leader slow 0.5P", "disk A others fails",
-              "disk all works", "disk leader hangs", "tell A B {\"type\":\"stand\"}",
-              "tell leader { \"by\" : [1, \"#\", {}], \"type\" : \"|>\" }",
-              "ask tell all {\"type\":\"stand\"}", "note the old leader is still writing",
-              "search-log A leader \"a \\\" # b\" so-far", "expect log others \"x\" within 1s",
-              "search-log A \"x\" lately", "expect no new log A \"x\"", "expect action fails",
-              "expect no log \"x\"", "block A port 1 inbound", "block all port 2 outbound reject",
-              "block A", "block leader vrrp with B others external", "unblock A arp with external",
-              "block all with all external", "heal A > B", "unplug A ifdown", "disk A full \"wal\"",
-              "expect no writes A for 1s", "note é€", "call rejoin A", "call add-voter_2 B leader",
-              "crash-manager leader", "crash-server A", "resign leader to B",
-              "call forget next on A B", "pause-manager all", "pause-server B leader",
-              "crash A leader", "wipe store", "reset A B", "reset leader store",
-              "kill store leader", "kill leader store", "cut store leader", "cut store > leader",
-              "cut leader store leader", "cut store leader A", "heal store leader",
-              "partition leader store leader", "delay 1s store leader > store")
+    FOR_EACH (
+        text, "kill A", "kill A C J", "kill leader", "kill B leader", "kill all",
+        "kill A leader all", "revive all", "pause A B", "pause leader before-write",
+        "pause A before-write", "resume all", "partition A B | C D E",
+        "partition A | B | C | D | E | F | G | H | I | J", "partition A B",
+        "partition minority | majority", "partition A leader next | B others",
+        "cut others > leader", "cut A all", "heal next others", "delay 2TH leader > next",
+        "delay 0.125P", "loss 12.5 minority > majority", "isolate next majority", "isolate leader",
+        "isolate C D", "heal", "heal A B", "cut A B", "cut B > A", "delay 40ms",
+        "delay 250us A > B", "delay 0s", "loss 25", "loss 0.15 C > A", "loss 100", "duplicate 0",
+        "reorder 12.5 A > J", "drift A 2%", "drift A B -90%", "drift leader 0.05%", "drift all 0",
+        "disk leader slow 0.5P", "disk A others fails", "disk all works", "disk leader hangs",
+        "tell A B {\"type\":\"stand\"}",
+        "tell leader { \"by\" : [1, \"#\", {}], \"type\" : \"|>\" }",
+        "ask tell all {\"type\":\"stand\"}", "note the old leader is still writing",
+        "search-log A leader \"a \\\" # b\" so-far", "expect log others \"x\" within 1s",
+        "expect action succeeds", "expect no log \"x\"", "block A port 1 inbound",
+        "block all port 2 outbound reject", "block A", "block leader vrrp with B others external",
+        "unblock A arp with external", "block all with all external", "heal A > B", "unplug A",
+        "disk A full \"wal\"", "note é€", "call rejoin A", "call add-voter_2 B leader",
+        "crash-manager leader", "crash-server A", "resign leader to B", "call forget next on A B",
+        "pause-manager all", "pause-server B leader", "crash A leader", "wipe store", "reset A B",
+        "reset leader store", "kill store leader", "kill leader store", "cut store leader",
+        "cut store > leader", "cut leader store leader", "cut store leader A", "heal store leader",
+        "partition leader store leader", "delay 1s store leader > store")
         is_canonical(text);
 }
 
@@ -90,8 +89,8 @@ TEST(every_form_of_expectation_is_printed_as_it_was_read) {
     FOR_EACH (text, "leader within 2s", "leader A within 2s", "leader in A B within 2s",
               "leader A in A B within 2s", "no leader within 3s", "no leader in A B within 3s",
               "never leader", "never leader in C others for 2P", "fenced A B within 2s",
-              "never fenced others", "agreement within 5s", "agreement in C D E within 5s",
-              "stable for 2s", "role A follower within 1s", "role B C pre-candidate within 1s",
+              "agreement within 5s", "agreement in C D E within 5s", "stable for 2s",
+              "role A follower within 1s", "role B C pre-candidate within 1s",
               "role leader leader within 1s", "role A leader within 1s",
               "role all down within 1500ms", "role A candidate within 0s",
               "role A paused within 1s", "term A >= 3 within 1s",
@@ -218,14 +217,13 @@ TEST(a_wrong_amount_is_reported_with_its_range) {
 TEST(a_wrong_expectation_is_reported_at_its_column) {
     SCRIPT(reprint,
            "expect => 7: " ENDS "one of " CONDITION_LIST
-           ", write refused, outage below, never leader, no split brain, writes, fenced, "
-           "never fenced, no writes, log, no log, no new log, action succeeds, action fails, "
+           ", write refused, outage below, never leader, writes, fenced, "
+           "log, no log, action succeeds, "
            "nothing lost, no stale reads, app settled, job, served or steady\n"
            "wait => 5: " ENDS "one of key, " CONDITION_LIST
            ", write refused, writes, nothing lost, app settled, job, served or steady\n"
            "wait stable => 12: " ENDS "`for`\n"
-           "expect no => 10: " ENDS
-           "one of leader, split brain, writes, log, new log or stale reads\n"
+           "expect no => 10: " ENDS "one of leader, log or stale reads\n"
            "expect leader A B within 1s => 17: expected one of in, within, for or the end of the "
            "line, not `B`\n"
            "expect leader withn 1s => 15: [...] mean `within`? [...], all, in, within, for or the "
@@ -335,7 +333,6 @@ static void applies_to_bare_subject(const char *line, struct text *out) {
 TEST(a_bare_subject_rejects_the_statements_of_other_subjects_with_a_hint) {
     SCRIPT(applies_to_bare_subject,
            "kill leader => suits\n"
-           "expect no split brain => suits\n"
            "wipe A => the nodes of this run do not support this\n"
            "shutdown A => this is for real systems [...]\n"
            "read => this is for real systems [...]\n"
@@ -534,12 +531,12 @@ TEST(completion_offers_what_can_come_at_the_cursor) {
         "settled,job,served,steady\n"
         "wait role A p_         => pre-candidate,paused\n"
         "expect _ => leader,no leader,single leader,agreement,ready,stable,role,term,lease,"
-        "violation,write refused,outage below,never leader,no split brain,writes,fenced,"
-        "never fenced,no writes,log,no log,no new log,action succeeds,action fails,nothing lost,"
+        "violation,write refused,outage below,never leader,writes,fenced,"
+        "log,no log,action succeeds,nothing lost,"
         "no stale reads,app settled,job,served,steady\n"
-        "expect n_              => no leader,never leader,no split brain,never fenced,no writes,"
-        "no log,no new log,nothing lost,no stale reads\n"
-        "expect no _            => leader,split brain,writes,log,new log,stale reads\n"
+        "expect n_              => no leader,never leader,"
+        "no log,nothing lost,no stale reads\n"
+        "expect no _            => leader,log,stale reads\n"
         "expect leader i_       => in\n"
         "expect leader A in A _ => "
         "B,C,leader,follower,next,others,minority,majority,store,all,within,for\n"

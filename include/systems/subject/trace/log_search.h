@@ -15,7 +15,7 @@
 enum search_result {
     SEARCH_PENDING,    /* no result yet; never in an event */
     SEARCH_FOUND,      /* the event has the node and the line */
-    SEARCH_ABSENT,     /* no line contains the text; never the result of SEARCH_UNTIL_FOUND */
+    SEARCH_ABSENT,     /* no line contains the text; only in a search `so-far` */
     SEARCH_INCOMPLETE, /* not found, but part of a node's log was unreadable */
     SEARCH_RESULT_COUNT
 };

@@ -65,11 +65,9 @@ bool action_has_failed(const struct event *event);
 /* Describes an action or component event: "`rejoin` on A fails with status 1: no primary". */
 void action_describe_event(const struct event *event, struct text *out);
 
-/* The per-node outcome of the latest `call` or `resign` command.  Zero-initialize before use.  If
- * an action could not run or its node went down, the node is in `ended`, but in neither `succeeded`
- * nor `failed`. */
+/* The per-node outcome of the latest `call` or `resign` command.  Zero-initialize before use. */
 struct last_call {
-    struct node_set nodes, ended, succeeded, failed;
+    struct node_set nodes, ended, succeeded;
     /* Describes the first unsuccessful outcome.  If there is none, describes the latest success. */
     char result_text[EVENT_TEXT_BYTES];
 };

@@ -34,18 +34,13 @@ extern const struct command_info system_commands[SYSTEM_COMMAND_NONE + 1];
 
 enum { ACTION_NAME_BYTES = 24 };
 
-/* Which log lines the `search-log` command reads. */
-enum search_span {
-    SEARCH_UNTIL_FOUND,   /* from the previous scenario command on, until the text is found */
-    SEARCH_SINCE_START,   /* from the start of the run until now */
-    SEARCH_SINCE_COMMAND, /* from the previous scenario command until now */
-};
-
 struct system_command {
     struct packet_filter filter; /* BLOCK and UNBLOCK */
     char action[ACTION_NAME_BYTES];
     char search_text[SEARCH_TEXT_BYTES]; /* SEARCH_LOG: the substring to find */
-    uint8_t search_span;                 /* SEARCH_LOG: enum search_span */
+    /* SEARCH_LOG: reads from the start of the run until now.  Otherwise it reads from the previous
+     * scenario command on, until the text is found. */
+    bool is_since_start;
 };
 PRIVATE_DATA_FITS(struct system_command, struct command);
 #define system_command(command) PRIVATE_DATA(struct system_command, command)

@@ -32,7 +32,6 @@ extern const struct subject_trace system_trace, service_trace;
 struct system_node_state {
     bool has_running_action;
     bool is_powered_on_by_peer; /* another node powered this one on since its last `revive` */
-    uint8_t fenced_by;          /* the last node that fenced this one; valid if fence_count > 0 */
     uint32_t fence_count;       /* includes fencings while the node was down */
     uint8_t component[COMPONENT_COUNT]; /* enum component_status */
     bool has_measured_lag;              /* at any time in the run */

@@ -48,40 +48,22 @@ static struct node_set fenced_targets(const struct system_watch *data, const str
 
 static bool fencing_holds(const struct condition_query *query, struct condition_watch *watch) {
     struct system_watch *data = system_watch(watch);
-    const bool is_negated = system_condition_is(query->condition, SYSTEM_CONDITION_NEVER_FENCED);
 
     /* Resolve the targets only once, because a fenced node loses the role that selected it. */
-    if (set_is_empty(data->fence_targets)) {
+    if (set_is_empty(data->fence_targets))
         data->fence_targets = query->who;
-        if (is_negated)
-            reset_fence_counts(data, query->state, data->fence_targets);
-    }
 
     const struct node_set fenced = fenced_targets(data, query->state);
-    if (is_negated)
-        return set_is_empty(fenced);
     return !set_is_empty(fenced) && (!query->has_who || set_equal(fenced, data->fence_targets));
-}
-
-static enum condition_forecast fencing_forecast(const struct condition_query *query,
-                                                const struct condition_watch *watch) {
-    (void)query;
-    return set_is_empty(system_watch(watch)->fence_targets) ? FORECAST_VACUOUS : FORECAST_UNDECIDED;
 }
 
 static void explain_fencing(const struct condition_query *query,
                             const struct condition_watch *watch, struct text *out) {
     const struct system_watch *data = system_watch(watch);
     const struct node_set fenced = fenced_targets(data, query->state);
-    const uint8_t first = set_first(fenced);
 
     if (set_is_empty(data->fence_targets))
         text_append(out, "its selector matches no node");
-    else if (system_condition_is(query->condition, SYSTEM_CONDITION_NEVER_FENCED) &&
-             first != NODE_NONE)
-        text_appendf(out, "%s fenced %s",
-                     node_name(system_state(query->state)->node[first].fenced_by),
-                     node_name(first));
     else
         text_appendf(out, "no new fencing of %s",
                      short_names(set_minus(data->fence_targets, fenced)).data);
@@ -89,14 +71,12 @@ static void explain_fencing(const struct condition_query *query,
 
 static void fencing_decided(const struct condition_query *query, struct condition_watch *watch) {
     struct system_watch *data = system_watch(watch);
-    if (system_condition_is(query->condition, SYSTEM_CONDITION_FENCED))
-        reset_fence_counts(data, query->state, data->fence_targets);
+    reset_fence_counts(data, query->state, data->fence_targets);
     data->fence_targets = SET_EMPTY;
 }
 
 static const struct condition_evaluator fencing_evaluator = {
     .holds = fencing_holds,
-    .forecast = fencing_forecast,
     .explain = explain_fencing,
     .on_decided = fencing_decided,
 };
@@ -114,10 +94,7 @@ static bool prepare_search(const struct condition_query *query, struct condition
 
     struct system_command *search = system_command(out);
     text_copy(search->search_text, sizeof search->search_text, query->condition->text);
-    if (system_condition_is(query->condition, SYSTEM_CONDITION_NO_LOG))
-        search->search_span = SEARCH_SINCE_START;
-    if (system_condition_is(query->condition, SYSTEM_CONDITION_NO_NEW_LOG))
-        search->search_span = SEARCH_SINCE_COMMAND;
+    search->is_since_start = system_condition_is(query->condition, SYSTEM_CONDITION_NO_LOG);
 
     system_watch(watch)->search_number = system_state(query->state)->log_search.number + 1;
     return true;
@@ -171,15 +148,10 @@ static const struct condition_evaluator log_evaluator = {
 
 /* ---- actions ---- */
 
-static bool expects_failure(const struct condition_query *query) {
-    return system_condition_is(query->condition, SYSTEM_CONDITION_ACTION_FAILS);
-}
-
 static bool action_holds(const struct condition_query *query, struct condition_watch *watch) {
     (void)watch;
     const struct last_call *call = &system_state(query->state)->last_call;
-    const struct node_set found = expects_failure(query) ? call->failed : call->succeeded;
-    return !set_is_empty(found) && set_equal(found, call->nodes);
+    return !set_is_empty(call->nodes) && set_equal(call->succeeded, call->nodes);
 }
 
 static enum condition_forecast action_forecast(const struct condition_query *query,
@@ -199,8 +171,6 @@ static void explain_action(const struct condition_query *query, const struct con
         text_append(out, "no action was called");
     else if (!set_is_empty(running))
         text_appendf(out, "it is still running on %s", short_names(running).data);
-    else if (expects_failure(query) && !set_is_empty(call->succeeded))
-        text_appendf(out, "it succeeded on %s", short_names(call->succeeded).data);
     else
         text_append(out, call->result_text);
 }
@@ -296,6 +266,7 @@ static const struct condition_evaluator served_interval_evaluator = { .poll = po
 const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_WRITES] = {
         .keyword = "writes",
+        .listing = COMMON(CONDITIONS),
         .syntax = "writes [WHO]",
         .help = "a real system acknowledges a new write (of each client on WHO)",
         .arguments = ARGUMENTS_NODES,
@@ -305,6 +276,7 @@ const struct condition_info system_conditions[] = {
     },
     [SYSTEM_CONDITION_FENCED] = {
         .keyword = "fenced",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "fenced [WHO]",
         .help = "a real system has fenced some node, or each of WHO, since the last such line or "
                 "the start",
@@ -313,26 +285,9 @@ const struct condition_info system_conditions[] = {
         .evaluator = &fencing_evaluator,
         .unsupported_message = NO_FENCING,
     },
-    [SYSTEM_CONDITION_NEVER_FENCED] = {
-        .keyword = "never fenced",
-        .syntax = "never fenced [WHO]",
-        .help = "no node (of WHO) is fenced until the run ends, or `for D`; the scenario continues",
-        .arguments = ARGUMENTS_NODES,
-        .flags = EXPECT_ONLY | HAS_CUSTOM_EXPLANATION | IS_INVARIANT,
-        .evaluator = &fencing_evaluator,
-        .unsupported_message = NO_FENCING,
-    },
-    [SYSTEM_CONDITION_NO_WRITES] = {
-        .keyword = "no writes",
-        .syntax = "no writes [WHO] for D",
-        .help = "a real system acknowledges no new write (of any client on WHO) for D",
-        .arguments = ARGUMENTS_NODES,
-        .flags = EXPECT_ONLY | NEEDS_FOR,
-        .evaluator = &writes_evaluator,
-        .lag_us = WRITES_LAG_US,
-    },
     [SYSTEM_CONDITION_LOGGED] = {
         .keyword = "log",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "log [WHO] \"TEXT\"",
         .help = "a real system's node (of WHO) has logged TEXT since the last command",
         .arguments = ARGUMENTS_TEXT,
@@ -342,6 +297,7 @@ const struct condition_info system_conditions[] = {
     },
     [SYSTEM_CONDITION_NO_LOG] = {
         .keyword = "no log",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "no log [WHO] \"TEXT\"",
         .help = "no node (of WHO) has logged TEXT since the start",
         .arguments = ARGUMENTS_TEXT,
@@ -349,17 +305,9 @@ const struct condition_info system_conditions[] = {
         .evaluator = &log_evaluator,
         .for_error = LOGS_HAVE_NO_FOR,
     },
-    [SYSTEM_CONDITION_NO_NEW_LOG] = {
-        .keyword = "no new log",
-        .syntax = "no new log [WHO] \"TEXT\"",
-        .help = "no node (of WHO) has logged TEXT since the last command",
-        .arguments = ARGUMENTS_TEXT,
-        .flags = EXPECT_ONLY | HAS_CUSTOM_EXPLANATION | WAITS_AFTER_EXIT | CHECKS_HISTORY,
-        .evaluator = &log_evaluator,
-        .for_error = LOGS_HAVE_NO_FOR,
-    },
     [SYSTEM_CONDITION_ACTION_SUCCEEDS] = {
         .keyword = "action succeeds",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "action succeeds",
         .help = "the last `call` or `resign` of a real system succeeds on each of its nodes",
         .arguments = ARGUMENTS_NOTHING,
@@ -367,17 +315,9 @@ const struct condition_info system_conditions[] = {
         .evaluator = &action_evaluator,
         .unsupported_message = NO_ACTIONS,
     },
-    [SYSTEM_CONDITION_ACTION_FAILS] = {
-        .keyword = "action fails",
-        .syntax = "action fails",
-        .help = "the last action fails or times out on each of its nodes",
-        .arguments = ARGUMENTS_NOTHING,
-        .flags = EXPECT_ONLY | HAS_CUSTOM_EXPLANATION | CHECKS_HISTORY,
-        .evaluator = &action_evaluator,
-        .unsupported_message = NO_ACTIONS,
-    },
     [SYSTEM_CONDITION_NOTHING_LOST] = {
         .keyword = "nothing lost",
+        .listing = TOPIC(CONDITIONS),
         .syntax = "nothing lost",
         .help = "a real system's clients read back all acknowledged writes, by default within "
                 "--set wait-timeout=DUR",
@@ -387,6 +327,7 @@ const struct condition_info system_conditions[] = {
     },
     [SYSTEM_CONDITION_NO_STALE_READS] = {
         .keyword = "no stale reads",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "no stale reads",
         .help = "no read has missed a durable write that was acknowledged before it",
         .arguments = ARGUMENTS_NOTHING,
@@ -395,6 +336,7 @@ const struct condition_info system_conditions[] = {
     },
     [SYSTEM_CONDITION_APP_SETTLED] = {
         .keyword = "app settled",
+        .listing = TOPIC(RUNNER),
         .syntax = "app settled",
         .help = "the application recovered from the last fault, or its deadline passed, or the "
                 "cluster is unavailable too",
@@ -405,6 +347,7 @@ const struct condition_info system_conditions[] = {
     },
     [SYSTEM_CONDITION_JOB] = {
         .keyword = "job",
+        .listing = TOPIC(RUNNER),
         .syntax = "job",
         .help = "an instance of a scheduled service begins a job, which makes it the `leader`",
         .arguments = ARGUMENTS_NOTHING,
@@ -414,6 +357,7 @@ const struct condition_info system_conditions[] = {
     },
     [SYSTEM_CONDITION_SERVED] = {
         .keyword = "served",
+        .listing = TOPIC(RUNNER),
         .syntax = "served",
         .help = "for a few seconds, clients are served, or a reachable node works or leads",
         .arguments = ARGUMENTS_NOTHING,
@@ -423,6 +367,7 @@ const struct condition_info system_conditions[] = {
     },
     [SYSTEM_CONDITION_STEADY] = {
         .keyword = "steady",
+        .listing = TOPIC(RUNNER),
         .syntax = "steady",
         .help = "like `served`, while all nodes run and have their roles, and the application has "
                 "recovered; `ready` compares their data",

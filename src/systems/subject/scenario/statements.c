@@ -348,8 +348,6 @@ const struct subject_scenario system_scenario = {
         [FEATURE_BACKUP] = { true, NEEDS_REAL_SYSTEM },
         [FEATURE_SHUTDOWN] = { true, NEEDS_REAL_SYSTEM },
         [FEATURE_VOLUME] = { true, NEEDS_REAL_SYSTEM },
-        [FEATURE_IFDOWN] = { true, "`ifdown` is for real systems; plain `unplug` works for all "
-                                   "nodes" },
         [FEATURE_SUCCESSOR] = { true, "only a real system accepts a named successor" },
         [FEATURE_KINDS] = { true, KINDS_NEED_SYSTEM },
         [FEATURE_TELL] = { .unsupported_message = NO_NODE_PROTOCOL },

@@ -25,7 +25,7 @@ struct write_requirement {
 struct system_watch {
     uint64_t stale_reads;                 /* already reported by an earlier `no stale reads` */
     uint64_t search_number;               /* of the watch's log search; 0: none */
-    struct write_requirement requirement; /* of `writes` and `no writes` */
+    struct write_requirement requirement; /* of `writes` */
     uint32_t fence_count[NODES_MAX];      /* earlier fencings of each node, which do not count */
     /* The nodes that a fencing condition selects, once it matches any. */
     struct node_set fence_targets;

@@ -22,7 +22,7 @@
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 
-/* ---- `writes` and `no writes` ---- */
+/* ---- `writes` ---- */
 
 static bool applies_to_client(const struct state *state,
                               const struct write_requirement *requirement, uint8_t client) {
@@ -65,29 +65,6 @@ static bool has_writes(const struct state *state, const struct write_requirement
     }
 
     return any && (all || set_is_empty(requirement->nodes));
-}
-
-/* Returns true if the requirement applies to some client and no such client has met it.  Otherwise
- * appends "; ..." to `reason`, unless that is NULL. */
-static bool has_no_writes(const struct state *state, const struct write_requirement *requirement,
-                          struct text *reason) {
-    bool has_client = false;
-    for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
-        if (!applies_to_client(state, requirement, client))
-            continue;
-
-        has_client = true;
-        if (!requirement->is_met[client])
-            continue;
-
-        if (reason != NULL)
-            text_appendf(reason, "; %s was served", client_name(client).data);
-        return false;
-    }
-
-    if (!has_client && reason != NULL)
-        text_appendf(reason, "; no client runs on %s", short_names(requirement->nodes).data);
-    return has_client;
 }
 
 /* Returns true if a gap in the writes since requirement->from_us is known at now_us. */
@@ -146,15 +123,14 @@ static int64_t poll_writes(const struct condition_query *query, struct condition
     const struct condition *condition = query->condition;
     const struct state *state = query->state;
     const int64_t now_us = query->now_us, span_us = condition_duration_us(condition, state);
-    const bool is_negated = system_condition_is(condition, SYSTEM_CONDITION_NO_WRITES);
     struct write_requirement *requirement = &system_watch(watch)->requirement;
 
     if (watch->started_us == TIME_NEVER) {
         watch->started_us = now_us;
         *requirement = (struct write_requirement){
             .from_us = now_us,
-            .deadline_us = condition->has_within || is_negated ? now_us + span_us : TIME_NEVER,
-            .duration_us = condition->is_sustained && !is_negated ? span_us : 0,
+            .deadline_us = condition->has_within ? now_us + span_us : TIME_NEVER,
+            .duration_us = condition->is_sustained ? span_us : 0,
         };
     }
 
@@ -165,13 +141,6 @@ static int64_t poll_writes(const struct condition_query *query, struct condition
     }
 
     update_requirement(state, requirement);
-    if (is_negated) {
-        const bool has_none = has_no_writes(state, requirement, NULL);
-        watch->since_us = has_none ? watch->started_us : TIME_NEVER;
-        watch->recheck_us = requirement->deadline_us + WRITES_LAG_US;
-        return has_none && now_us >= watch->recheck_us ? now_us : TIME_NEVER;
-    }
-
     watch->since_us =
         writes_have_paused(state, requirement, now_us) ? TIME_NEVER : watch->started_us;
     watch->recheck_us = now_us + WRITES_GAP_US;
@@ -180,10 +149,7 @@ static int64_t poll_writes(const struct condition_query *query, struct condition
 
 static void explain_writes(const struct condition_query *query, const struct condition_watch *watch,
                            struct text *out) {
-    if (system_condition_is(query->condition, SYSTEM_CONDITION_NO_WRITES))
-        (void)has_no_writes(query->state, &system_watch(watch)->requirement, out);
-    else
-        append_unserved(query->state, &system_watch(watch)->requirement, out);
+    append_unserved(query->state, &system_watch(watch)->requirement, out);
 }
 
 static enum condition_forecast writes_forecast(const struct condition_query *query,
@@ -286,7 +252,7 @@ const struct condition_evaluator stale_reads_evaluator = {
     .on_decided = reset_stale_reads,
 };
 
-/* ---- outages and split brains ---- */
+/* ---- outages ---- */
 
 static bool clients_have_caught_up(const struct condition_query *query,
                                    const struct condition_watch *watch, int64_t *next_check_us) {
@@ -294,8 +260,7 @@ static bool clients_have_caught_up(const struct condition_query *query,
         return true;
 
     /* A gap shorter than WRITES_GAP_US is no outage, so check again after that time. */
-    if (query->condition->kind == CONDITION_OUTAGE)
-        *next_check_us = query->now_us + WRITES_GAP_US;
+    *next_check_us = query->now_us + WRITES_GAP_US;
     return is_read_back(query, watch);
 }
 
@@ -309,10 +274,6 @@ static const struct condition_meter clients_meter = {
 static bool work_has_caught_up(const struct condition_query *query,
                                const struct condition_watch *watch, int64_t *next_check_us) {
     const int64_t now_us = query->now_us;
-    if (query->condition->kind == CONDITION_NO_SPLIT_BRAIN) {
-        *next_check_us = watch->started_us + WORK_LAG_US;
-        return now_us >= *next_check_us;
-    }
 
     /* Only the next work line proves that the service has not just stopped. */
     const struct availability current = state_availability(query->state, now_us);

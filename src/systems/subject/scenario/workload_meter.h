@@ -5,7 +5,7 @@
 #include "core/scenario/subject_scenario.h"
 #include "core/trace/state.h"
 
-extern const struct condition_evaluator writes_evaluator;      /* `writes` and `no writes` */
+extern const struct condition_evaluator writes_evaluator;      /* `writes` */
 extern const struct condition_evaluator lost_writes_evaluator; /* `nothing lost` */
 extern const struct condition_evaluator stale_reads_evaluator; /* `no stale reads` */
 

@@ -129,6 +129,4 @@ void last_call_handle_event(struct last_call *self, const struct event *event) {
     self->ended = set_with(self->ended, event->node);
     if (payload->action_stage == ACTION_DONE)
         self->succeeded = set_with(self->succeeded, event->node);
-    if (payload->action_stage == ACTION_FAILED || payload->action_stage == ACTION_TIMED_OUT)
-        self->failed = set_with(self->failed, event->node);
 }

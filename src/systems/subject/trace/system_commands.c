@@ -51,10 +51,7 @@ static bool read_search(struct reader *in, struct command *out,
         !reader_quoted(in, search->search_text, sizeof search->search_text))
         return false;
 
-    if (reader_word(in, "so-far"))
-        search->search_span = SEARCH_SINCE_START;
-    else if (reader_word(in, "lately"))
-        search->search_span = SEARCH_SINCE_COMMAND;
+    search->is_since_start = reader_word(in, "so-far");
     return true;
 }
 
@@ -63,8 +60,8 @@ static void print_search(const struct command *command, const struct unresolved_
     const struct system_command *search = system_command(command);
     node_list_print(command->nodes, unresolved->selectors[0], out);
     reader_append_quoted(search->search_text, out);
-    if (search->search_span != SEARCH_UNTIL_FOUND)
-        text_append(out, search->search_span == SEARCH_SINCE_START ? " so-far" : " lately");
+    if (search->is_since_start)
+        text_append(out, " so-far");
 }
 
 static const char no_ports[] = "only real systems have ports; `isolate` drops all messages";
@@ -72,6 +69,7 @@ static const char no_ports[] = "only real systems have ports; `isolate` drops al
 const struct command_info system_commands[] = {
     [SYSTEM_COMMAND_CRASH_MANAGER] = {
         .keyword = "crash-manager",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "crash-manager WHO...",
         .help = "only a real system's manager, such as Patroni, gets SIGKILL; `revive` restarts it",
         .shape = SHAPE_NODES,
@@ -79,6 +77,7 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_CRASH_SERVER] = {
         .keyword = "crash-server",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "crash-server WHO...",
         .help = "only the database gets SIGKILL; its manager keeps running",
         .shape = SHAPE_NODES,
@@ -86,6 +85,7 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_PAUSE_MANAGER] = {
         .keyword = "pause-manager",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "pause-manager WHO...",
         .help = "only a real system's manager hangs",
         .shape = SHAPE_NODES,
@@ -93,6 +93,7 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_PAUSE_SERVER] = {
         .keyword = "pause-server",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "pause-server WHO...",
         .help = "only its database hangs",
         .shape = SHAPE_NODES,
@@ -100,6 +101,7 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_STOP_MANAGER] = {
         .keyword = "stop-manager",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "stop-manager WHO...",
         .help = "graceful shutdown of only its manager, until `revive`",
         .shape = SHAPE_NODES,
@@ -107,6 +109,7 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_STOP_SERVER] = {
         .keyword = "stop-server",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "stop-server WHO...",
         .help = "graceful shutdown of only its database, until `revive`",
         .shape = SHAPE_NODES,
@@ -114,6 +117,7 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_CALL] = {
         .keyword = "call",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "call ACTION WHO... [to WHO]",
         .help = "runs an action of a real system's adapter inside the node, and waits for it to "
                 "end",
@@ -125,6 +129,7 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_BLOCK] = {
         .keyword = "block",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "block WHO... [PACKETS] [with WHO...]",
         .help = "a firewall drops packets until `heal`: all, or port N, vrrp, arp, icmp or "
                 "multicast; inbound or outbound, and reject, may follow",
@@ -136,6 +141,7 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_UNBLOCK] = {
         .keyword = "unblock",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "unblock WHO... [...]",
         .help = "removes the `block` that has the same arguments",
         .shape = SHAPE_CUSTOM,
@@ -146,6 +152,7 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_RESET] = {
         .keyword = "reset",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "reset WHO WHO",
         .help = "the TCP connections between two nodes of a real system are reset, at both ends",
         .shape = SHAPE_PAIR,
@@ -154,6 +161,7 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_UNRESOLVE] = {
         .keyword = "unresolve",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "unresolve WHO...",
         .help = "the node's host name stops resolving on other hosts, until `resolve` or `heal`",
         .shape = SHAPE_NODES,
@@ -161,6 +169,7 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_RESOLVE] = {
         .keyword = "resolve",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "resolve WHO...",
         .help = "the node's host name resolves again",
         .shape = SHAPE_NODES,
@@ -168,6 +177,7 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_READDRESS] = {
         .keyword = "readdress",
+        .listing = TOPIC(SYSTEMS),
         .syntax = "readdress WHO...",
         .help = "the node has a new IP address at its next start, and its old one is silent",
         .shape = SHAPE_NODES,
@@ -175,6 +185,7 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_READ] = {
         .keyword = "read",
+        .listing = TOPIC(RUNNER),
         .syntax = "read",
         .help = "the clients of a real system read back the acknowledged writes, as soon as one "
                 "node leads",
@@ -183,7 +194,8 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_SEARCH_LOG] = {
         .keyword = "search-log",
-        .syntax = "search-log WHO... \"TEXT\" [so-far|lately]",
+        .listing = TOPIC(RUNNER),
+        .syntax = "search-log WHO... \"TEXT\" [so-far]",
         .help = "used by `expect log`: records the first line that contains TEXT in the trace",
         .shape = SHAPE_CUSTOM,
         .traits = IS_PASSIVE | IS_UNLISTED,
@@ -192,6 +204,7 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_COMPARE] = {
         .keyword = "compare",
+        .listing = TOPIC(RUNNER),
         .syntax = "compare",
         .help = "used by `expect ready`: each member's data is compared with the leader's",
         .shape = SHAPE_PLAIN,
@@ -199,6 +212,7 @@ const struct command_info system_commands[] = {
     },
     [SYSTEM_COMMAND_CHECK_MEMBERS] = {
         .keyword = "check-members",
+        .listing = TOPIC(RUNNER),
         .syntax = "check-members WHO...",
         .help = "ends a run: members that are up and connected must become healthy",
         .shape = SHAPE_NODES,

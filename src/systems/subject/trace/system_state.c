@@ -95,7 +95,6 @@ static void on_fence(struct state_node *node, struct system_node_state *system_n
     if (fence->fence_action == FENCE_ON)
         return;
 
-    system_node->fenced_by = fence->fenced_by;
     if (node->live)
         node->stop_cause = STOP_BY_PEER;
     else
