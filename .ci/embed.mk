@@ -12,7 +12,7 @@ endef
 embed = $(if $(wildcard src/$(dir $(1))),$(eval $(call embed_rule,$(1),$(wildcard $(2)),$(3))))
 
 TABLES :=
-PYTHON_FILES := $(addprefix src/adapters/,run.py ringleader/*.py ringleader/*/*.py)
+PYTHON_FILES := $(addprefix src/adapters/,run.py ringleader/*.py ringleader/*.inc ringleader/*/*.py)
 $(call embed,runtime/io/builtins,      $(addprefix assets/scenarios/,menu.txt *.ring))
 $(call embed,runtime/io/example_programs, $(addprefix assets/nodes/,menu.txt *.py *.c))
 $(call embed,runtime/io/manual_pages,  $(addprefix assets/manual/,menu.txt *.md))

@@ -19,7 +19,7 @@ MAY_USE = {
         "report": "core runtime",
         "campaign": "core runtime report",
         "tui": "core runtime report campaign",
-        "logs": "core runtime report",
+        "logs": "core runtime report adapters",
         "systems": DASHBOARD + " logs",
         "harness": "core runtime report campaign systems",
         "cli": DASHBOARD + " campaign logs systems harness",

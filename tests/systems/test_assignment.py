@@ -3,7 +3,6 @@
 import pytest
 from configs import altered, assignment, configured, head_values
 from ringleader import UsageError
-from ringleader.config import find_secrets
 from ringleader.formats.redis import SENTINEL_ID, SERVER_FILE, Directive
 
 MONITOR = "sentinel monitor shop 192.0.2.1 6379 2\n"
@@ -136,11 +135,6 @@ def test_a_malformed_line_is_rejected_without_being_quoted():
 def test_arguments_are_split_as_by_the_server():
     words = Directive("x", r'''one "two\x20words" 'it\'s' ""''').words
     assert words == ["one", "two words", "it's", ""]
-
-
-@pytest.mark.parametrize("value", ["password='two words' port=1", 'password = "two words"'])
-def test_a_quoted_secret_is_hidden_whole(value):
-    assert find_secrets("conninfo", value) == ["two words"]
 
 
 def etcd_env(number, listen, peer="192.0.2.{}:2380"):

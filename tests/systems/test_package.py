@@ -64,7 +64,15 @@ class Configuration(unittest.TestCase):
     def test_secrets_are_found_by_name_and_inside_values(self):
         tree = {"a": {"password": 12}, "url": ["db://u:two@h"], "info": "host=h password='three'"}
         self.assertEqual(find_secrets("", tree), ["12", "two", "three"])
-        self.assertEqual(find_secrets("password_encryption", "md5"), [])
+
+    def test_the_shared_examples_of_secrets_hold(self):
+        table = Path(__file__).parents[1] / "data/secrets.txt"
+        rows = re.findall(r"(?m)^(setting|text) (.*)", table.read_text())
+        self.assertTrue(rows)
+        for kind, row in rows:
+            text = re.sub("[<>]", "", row)
+            name, value = text.split("=", 1) if kind == "setting" else ("", text)
+            self.assertEqual(find_secrets(name, value), re.findall("<(.*?)>", row), row)
 
     def test_a_secret_on_the_command_line_is_refused(self):
         self.assertRaises(UsageError, configured, "redis", "--requirepass", "x")

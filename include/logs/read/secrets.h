@@ -1,13 +1,10 @@
-/* Redacts passwords in log lines, because reports that quote the lines get shared. */
+/* Redacts secrets in log lines, because reports that quote the lines get shared.
+ * src/adapters/ringleader/secret_names.inc defines what a secret is. */
 #pragma once
 
-/* Overwrites each byte of a password with `*`.  A password is
- *
- * - the value of a key that ends in "password" or "passwd", ignoring case: `db_password=x`,
- *   `"password": "x y"`, `PASSWORD 'x'`;
- * - the part of a URL between the user and the host: `scheme://user:x@host`.
- *
- * Both are also found inside JSON strings and CSV cells, whose quotes are preserved.  Prose such as
- * `bad password: try again` is left alone.
- */
+/* Overwrites each byte of a secret with `*`.  Secrets are also found inside JSON strings and CSV
+ * cells, whose quotes are preserved. */
 void secrets_redact(char *line);
+
+/* Returns true if the text from `begin` to `end` ends in a word that may introduce a secret. */
+bool secrets_ends_in_label(const char *begin, const char *end);

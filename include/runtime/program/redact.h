@@ -15,12 +15,16 @@
 
 enum { REDACT_LIST_BYTES = 32768 };
 
+/* Returns true if the text from `begin` to `end` ends in a label.  The labels belong to the full
+ * program, so the caller passes secrets_ends_in_label(). */
+typedef bool redact_label_test(const char *begin, const char *end);
+
 /* Registers a secret for the lifetime of the process, including its URL and JSON encodings.  Only
  * one thread may register; others may redact concurrently.  Returns false if the list is full. */
-bool redact_register(const char *secret);
+bool redact_register(const char *secret, redact_label_test *label_test);
 /* Returns the registered secrets, one per line, for redact_inherit() in another process. */
 const char *redact_secret_list(void);
-void redact_inherit(const char *inherited);
+void redact_inherit(const char *inherited, redact_label_test *label_test);
 
 /* Appends bytes[0, length) to `out`, redacted.  Truncation never exposes part of a secret. */
 void redact_append(struct text *out, const char *bytes, size_t length);

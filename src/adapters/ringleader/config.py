@@ -18,20 +18,11 @@ from typing import Any
 from ringleader.errors import UsageError
 from ringleader.library import Library
 from ringleader.node import LETTERS
+from ringleader.secret_names import is_secret_name, secrets_in_text
 from ringleader.settings import Tree
 
 yaml = Library("yaml", title="PyYAML")
 
-_SECRET_NAME = re.compile(
-    r"((?<!by)(?<!pg)pass|passwd|password|passphrase|secret|(?<!totem\.)token|cookie|credentials"
-    r"|(secret|access|api|account|private)[-_]?key|(master|primary|sst_)auth)$",
-    re.IGNORECASE,
-)
-_SECRET_IN_VALUE = re.compile(
-    r"""(?:password|secret|token)\s*=\s*(?:'+((?:[^'\\]|\\.)+)'|"+((?:[^"\\]|\\.)+)"|"""
-    r"""['"]*([^\s'"&;]+))|://[^\s/:@]*:([^\s@]+)@""",
-    re.IGNORECASE,
-)
 # Excludes {{ GetPrivateIP }} and similar, which HashiCorp's servers expand themselves.
 _PLACEHOLDER = re.compile(
     r"^[^#;\n]*?(\{\{[-\s.$]*(?!Get[A-Z])\w.*\}\}|\{%.*%\}|<%.*%>)", re.MULTILINE
@@ -82,7 +73,7 @@ class Rules:
 
     replaced: Mapping[Reason, str] = field(default_factory=dict)  # the adapter supplies a value
     dropped: Mapping[Reason, str] = field(default_factory=dict)  # `replaced` takes precedence
-    secrets: str = ""  # secrets with names that _SECRET_NAME does not match
+    secrets: str = ""  # secrets with names that are not in secret_names.inc
     local: str = ""  # addresses that no other node needs, so that loopback is no mistake
     # Where the nodes find each other for as long as the cluster exists. Excludes the addresses that
     # a node listens on or announces anew at each start. See addresses.find_fixed().
@@ -119,9 +110,9 @@ def find_secrets(name: str, value: object, patterns: str = "") -> list[str]:
     if value is None or isinstance(value, bool):
         return []
 
-    if _SECRET_NAME.search(name) or _matches(name, patterns):
+    if is_secret_name(name) or _matches(name, patterns):
         return str(value).strip("'\"").splitlines()
-    return ["".join(groups) for groups in _SECRET_IN_VALUE.findall(str(value))]
+    return list(secrets_in_text(str(value)))
 
 
 @cache

@@ -1,13 +1,70 @@
-/* Finds passwords in an unparsed line, whose characters may still be escaped. */
+/* Finds secrets in an unparsed line, whose characters may still be escaped. */
 #include "logs/read/secrets.h"
 
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
+#include "core/base/macros.h"
 #include "core/base/text.h"
 #include "logs/read/slice.h"
+
+/* ---- names ----------------------------------------------------------------------------------- */
+
+enum name_kind { NAME_PUBLIC, NAME_LABEL, NAME_SECRET, NAME_PASSWORD, NAME_TOKEN };
+
+static const struct {
+    struct slice word;
+    enum name_kind kind;
+} names[] = {
+#define X(word, kind) { { word, sizeof(word) - 1 }, NAME_##kind },
+#include "adapters/ringleader/secret_names.inc"
+#undef X
+};
+
+static char to_lower(char c) {
+    return is_upper(c) ? (char)(c - 'A' + 'a') : c;
+}
+
+static bool ends_in_word(const char *begin, const char *end, struct slice word) {
+    while (word.length > 0 && end > begin) {
+        const char c = *--end;
+        if (c != '-' && c != '_' && to_lower(c) != word.data[--word.length])
+            return false;
+    }
+
+    return word.length == 0;
+}
+
+/* Returns the kind of the name, if any, that the text from `begin` to `end` ends in. */
+static enum name_kind kind_before(const char *begin, const char *end) {
+    for (size_t i = 0; end > begin && is_letter(end[-1]) && i < COUNT_OF(names); i++) {
+        if (ends_in_word(begin, end, names[i].word))
+            return names[i].kind;
+    }
+
+    return NAME_PUBLIC;
+}
+
+/* Returns a bit for each of the 16 bytes from `at` that may begin the last three letters of a name.
+ * Reads 19 bytes.  Every line is scanned, and this passes over nearly all of it. */
+static unsigned find_name_ends(const char *at) {
+    enum { LOWER = 'a' - 'A' };
+    const byte_vector a = vector_at(at) | LOWER, b = vector_at(at + 1) | LOWER,
+                      c = vector_at(at + 2) | LOWER, next = vector_at(at + 3) | LOWER;
+    byte_vector fits = {};
+#define X(word, kind)                                                                              \
+    if (NAME_##kind >= NAME_SECRET)                                                                \
+        fits |= (a == (word)[sizeof(word) - 4]) & (b == (word)[sizeof(word) - 3]) &                \
+                (c == (word)[sizeof(word) - 2]);
+#include "adapters/ringleader/secret_names.inc"
+#undef X
+    return vector_to_mask(fits & ((next < 'a') | (next > 'z')));
+}
+
+bool secrets_ends_in_label(const char *begin, const char *end) {
+    return kind_before(begin, end) != NAME_PUBLIC;
+}
 
 /* ---- escaped characters ---------------------------------------------------------------------- */
 
@@ -117,8 +174,19 @@ static char *redact_quoted(char *at) {
     return redact(start, end);
 }
 
+/* Returns true if the value at `at` is a number, as in `42`, `"42"` or `42,`, or is missing. */
+static bool is_number(char *at) {
+    enum { DIGITS_MAX = 20 };
+    (void)consume_all(&at, "\"'");
+    const size_t digits = strspn(at, "0123456789");
+    at += digits;
+    if (consume(&at, "."))
+        return digits <= DIGITS_MAX && is_end_or(at, " \t\"'");
+    return digits <= DIGITS_MAX && is_end_or(at, " \t\"',;&)]}");
+}
+
 /* Redacts the value, if any, of the key that ends at `at`.  Returns where to continue searching. */
-static char *redact_value(char *at) {
+static char *redact_value(char *at, enum name_kind kind) {
     const bool is_key_quoted = consume_all(&at, "\"'");
     (void)consume_all(&at, " \t");
     const bool has_equals = consume(&at, "=");
@@ -129,8 +197,12 @@ static char *redact_value(char *at) {
     (void)consume(&at, ">");
     const bool has_blank = consume_all(&at, " \t");
     const struct character first = character_at(at);
+    const bool is_quoted = first.value == '"' || first.value == '\'';
+    const bool is_assigned = has_equals || (has_colon && (is_key_quoted || is_quoted));
+    if ((!is_assigned && kind != NAME_PASSWORD) || (kind == NAME_TOKEN && is_number(at)))
+        return at;
 
-    if (first.value == '"' || first.value == '\'') {
+    if (is_quoted) {
         const bool is_missing = !is_key_quoted && !is_blank(*first.end) && ends_string(at);
         return is_missing ? at : redact_quoted(at);
     }
@@ -144,18 +216,19 @@ static char *redact_value(char *at) {
 }
 
 static void redact_values(char *line) {
-    /* Every line is scanned, so search for `w`, the rarest letter in the keys. */
-    const size_t before = strlen("pass");
-    for (char *at = line; (at = strpbrk(at, "wW")) != NULL;) {
-        const bool follows_pass =
-            at >= line + before && strncasecmp(at - before, "pass", before) == 0;
+    enum { STEP = sizeof(byte_vector), LETTERS = 3 };
+    char *resume = line;
+    for (size_t at = 0, length = strlen(line); at < length; at += STEP) {
+        char padded[STEP + LETTERS] = {};
+        const char *bytes =
+            at + sizeof padded <= length ? line + at : memcpy(padded, line + at, length - at);
 
-        if (follows_pass && strncasecmp(at, "word", strlen("word")) == 0)
-            at = redact_value(at + strlen("word"));
-        else if (follows_pass && strncasecmp(at, "wd", strlen("wd")) == 0)
-            at = redact_value(at + strlen("wd"));
-        else
-            at++;
+        for (unsigned ends = find_name_ends(bytes); ends != 0; ends &= ends - 1) {
+            char *end = line + at + __builtin_ctz(ends) + LETTERS;
+            const enum name_kind kind = end > resume ? kind_before(line, end) : NAME_PUBLIC;
+            if (kind >= NAME_SECRET)
+                resume = redact_value(end, kind);
+        }
     }
 }
 

@@ -5,21 +5,20 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 #include <unistd.h>
 
-#include "core/base/macros.h"
 #include "core/base/text.h"
 #include "runtime/threads/memory.h"
 
 enum {
     TINY_BYTES = 3,   /* secrets up to this length often occur by chance */
     WORD_BYTES = 10,  /* secrets up to this length may be part of a word or number */
-    LABEL_BYTES = 24, /* maximum distance from a label to a tiny secret */
+    LABEL_BYTES = 20, /* maximum distance from the end of a label to a tiny secret */
 };
 
 static char list[REDACT_LIST_BYTES];
 static atomic_size_t list_length;
+static _Atomic(redact_label_test *) ends_in_label; /* set before the list has a secret */
 
 /* ---- the list ---- */
 
@@ -39,7 +38,8 @@ static bool append(const struct text *secret) {
     return true;
 }
 
-bool redact_register(const char *secret) {
+bool redact_register(const char *secret, redact_label_test *label_test) {
+    ends_in_label = label_test;
     struct text plain = text_local(REDACT_LIST_BYTES), in_url = text_local(REDACT_LIST_BYTES),
                 in_json = text_local(REDACT_LIST_BYTES);
     text_append(&plain, secret);
@@ -62,7 +62,8 @@ const char *redact_secret_list(void) {
     return list;
 }
 
-void redact_inherit(const char *inherited) {
+void redact_inherit(const char *inherited, redact_label_test *label_test) {
+    ends_in_label = label_test;
     struct text all = text_init(list, sizeof list);
     text_append(&all, inherited);
     list_length = all.length;
@@ -86,15 +87,10 @@ static bool is_word_or_number(const char *secret, size_t length) {
 }
 
 static bool follows_label(struct byte_range text, const char *position) {
-    static const char *const labels[] = { "pass", "auth", "secret", "token" };
-    for (const char *at = position;
-         at > text.begin && at[-1] != '\n' && position - at < LABEL_BYTES;) {
-        at--;
-        for (size_t i = 0; i < COUNT_OF(labels); i++) {
-            const size_t length = strlen(labels[i]);
-            if (length <= (size_t)(position - at) && strncasecmp(at, labels[i], length) == 0)
-                return true;
-        }
+    for (const char *end = position;
+         end > text.begin && end[-1] != '\n' && position - end < LABEL_BYTES; end--) {
+        if (ends_in_label(text.begin, end))
+            return true;
     }
 
     return false;
@@ -151,7 +147,7 @@ ssize_t redact_pread(int fd, char *out, size_t bytes, int64_t offset) {
     if (list_length == 0)
         return pread(fd, out, bytes, offset);
 
-    const size_t margin = list_length + LABEL_BYTES;
+    const size_t margin = list_length + 2 * (size_t)LABEL_BYTES;
     const size_t before = offset < (int64_t)margin ? (size_t)offset : margin;
     char *wider = xmalloc(before + bytes + margin);
 

@@ -48,6 +48,7 @@
 #include "core/base/time.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
+#include "logs/read/secrets.h"
 #include "runtime/program/stderr_tail.h"
 #include "runtime/program/process.h"
 #include "runtime/program/redact.h"
@@ -1009,7 +1010,7 @@ void member_main(void) {
     if (!member_clock_prepare(&self.clock, pop_variable(MEMBER_CLOCK_VARIABLE), &info))
         sandbox_io_fail("", info.text);
 
-    redact_inherit(pop_variable(MEMBER_SECRETS_VARIABLE));
+    redact_inherit(pop_variable(MEMBER_SECRETS_VARIABLE), secrets_ends_in_label);
 
     /* The verbs' commands come in variables, which the verbs are not to inherit. */
     for (int i = 0; i < MEMBER_VERB_COUNT; i++) {

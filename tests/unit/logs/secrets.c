@@ -1,9 +1,10 @@
-/* Tests that passwords in a log are hidden before any other processing. */
+/* Tests that secrets in a log are hidden before any other processing. */
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "logs/read/fact.h"
 #include "logs/read/input.h"
 #include "logs/read/secrets.h"
+#include "runtime/program/redact.h"
 
 #include "unit/logs_fixture.h"
 
@@ -23,8 +24,6 @@ static void hidden(const char *line, struct text *out) {
 
 TEST(the_value_of_a_key_is_hidden_however_it_is_quoted) {
     SCRIPT(hidden, "db_password=a,b`c user=u            => db_password=***** user=u\n"
-                   "PassWD = abc x                      => PassWD = *** x\n"
-                   "{User:u Password:abc Port:1}        => {User:u Password:*** Port:1}\n"
                    "PASSWORD 'it''s so' x               => PASSWORD '********' x\n"
                    "password='cut of                    => password='******\n"
                    "{`password`: `a ^`b^^`, `k`: 1}     => {`password`: `*******`, `k`: 1}\n"
@@ -36,23 +35,49 @@ TEST(the_value_of_a_key_is_hidden_however_it_is_quoted) {
                    "1,`{``password``:``a b``,``k``:1}`  => 1,`{``password``:``***``,``k``:1}`\n");
 }
 
-TEST(the_password_of_a_url_is_hidden) {
-    SCRIPT(hidden, "postgres://user:abc@host:1/db a@b => postgres://user:***@host:1/db a@b\n"
-                   "redis://:abc@                     => redis://:***@\n"
-                   "x://me@site:1a@b:/c@host          => x://me@site:*******@host\n"
-                   "x://u:a@h:1,x://u:12@i:1          => x://u:*@h:1,x://u:**@i:1\n"
-                   "{`u`:`x:^/^/u:ab@h`,`n`:`r@h`}    => {`u`:`x:^/^/u:**@h`,`n`:`r@h`}\n");
-}
-
-TEST(text_that_is_not_a_password_is_unchanged) {
-    SCRIPT(hidden, "password authentication failed   => unchanged\n"
-                   "denied (using password: YES)     => unchanged\n"
+TEST(escapes_and_the_end_of_an_enclosing_string_are_recognised) {
+    SCRIPT(hidden, "{`u`:`x:^/^/u:ab@h`,`n`:`r@h`}   => {`u`:`x:^/^/u:**@h`,`n`:`r@h`}\n"
+                   "{`m`:`token^u003d42`,`k`:`v`}    => unchanged\n"
                    "{`m`:`bad password`,`k`:`v`}     => unchanged\n"
                    "{`m`:`password=`,`k`:`v`}        => unchanged\n"
                    "{`password`:``,`k`:`v`}          => unchanged\n"
-                   "http://host:80/nodes/r@h         => unchanged\n"
-                   "http://[::1]:80/r@h              => unchanged\n"
                    "{`u`:`http://h:80`,`n`:`r@h`}    => unchanged\n");
+}
+
+/* Checks a row of tests/data/secrets.txt, without its first word. */
+static void check_row(const char *row, bool is_label) {
+    struct text line = text_local(256), expected = text_local(256);
+    for (bool is_secret = false; *row != '\0'; row++) {
+        if (*row == '<' || *row == '>') {
+            is_secret = *row == '<';
+            continue;
+        }
+        text_append_char(&line, *row);
+        text_append_char(&expected, is_secret ? '*' : *row);
+    }
+
+    if (is_label)
+        redact_in_place(line.data, line.length);
+    else
+        secrets_redact(line.data);
+    assert_string_equal(line.data, expected.data);
+}
+
+TEST(the_shared_examples_hold) {
+    assert_true(redact_register("abc", secrets_ends_in_label));
+    FILE *file = fopen("tests/data/secrets.txt", "r");
+    assert_non_null(file);
+    int checked = 0;
+    for (char row[256]; fgets(row, sizeof row, file) != NULL;) {
+        row[strcspn(row, "\n")] = '\0';
+        if (*row == '\0' || *row == '#' ||
+            (text_starts_with(row, "setting") && is_digit(strchr(row, '=')[2])))
+            continue;
+        check_row(strchr(row, ' ') + 1, text_starts_with(row, "label"));
+        checked++;
+    }
+    fclose(file);
+    assert_true(checked > 0);
 }
 
 TEST(a_quotation_that_begins_within_a_password_does_not_show_it) {

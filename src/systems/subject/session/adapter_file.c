@@ -17,6 +17,7 @@
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 #include "core/trace/node_names.h"
+#include "logs/read/secrets.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/print.h"
 #include "runtime/program/launcher.h"
@@ -452,7 +453,7 @@ static enum err load_script(struct adapter_file *file, struct err_info *info) {
 static enum err register_secrets(const struct adapter_file *file, struct err_info *info) {
     const char *at = file->metadata;
     for (const char *secret; (secret = adapter_file_next_value(&at, "secret")) != NULL;) {
-        if (!redact_register(secret))
+        if (!redact_register(secret, secrets_ends_in_label))
             return err_describe(info, ERR_USAGE, "--config: too many passwords and keys to redact");
     }
 
