@@ -21,6 +21,7 @@
 #include "tui/model/journal.h"
 #include "tui/model/lesson.h"
 #include "tui/model/pending.h"
+#include "tui/model/touch.h"
 #include "tui/pages/timeline_row.h"
 #include "tui/seek.h"
 #include "tui/terminal/keycodes.h"
@@ -53,7 +54,8 @@ static bool consume_paste(struct dashboard *d, int code) {
 
     /* Join the text into one line, which only a typed Enter submits. */
     if (page_on_top(d)->kind != PAGE_INPUT) {
-        status_message_error(d, "pasted text is not treated as keys; press : to enter a statement");
+        status_message_error(d, "pasted text is not treated as keys%s",
+                             if_keyboard("; press : to enter a statement"));
     } else if (is_text(code) && !is_break) {
         if (has_pending_space)
             input_insert_char(d, ' ');
@@ -219,12 +221,12 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     } else if (!input_insert_char(d, code) && is_text(code)) {
         const int node = code - (code >= 'a' ? 'a' : 'A');
         if (keymap_find_on(d, page_current_full(d), KEYS_PAGE_AND_SHARED, code) != NULL)
-            status_message_error(d, "%s does nothing here; press Esc first",
-                                 key_code_name(code).data);
+            status_message_error(d, "%s does nothing here%s", key_code_name(code).data,
+                                 if_keyboard("; press Esc first"));
         else if (d->overlay_count == 0 && node >= 0 && node < d->view->node_count)
             status_message_error(d, "this key does nothing; %c selects node %s",
                                  key_for_node((uint8_t)node), node_name((uint8_t)node));
         else
-            status_message_error(d, "this key does nothing; ? lists the keys");
+            status_message_error(d, "this key does nothing%s", if_keyboard("; ? lists the keys"));
     }
 }

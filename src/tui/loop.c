@@ -29,6 +29,7 @@
 #include "tui/model/playhead.h"
 #include "tui/model/speed.h"
 #include "tui/model/compare_mode.h"
+#include "tui/model/touch.h"
 #include "tui/pages/menu_examples.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/screen.h"
@@ -66,8 +67,8 @@ static void go_to_opening(struct dashboard *d) {
     if (loop.opening_us == 0) {
         if (!playhead_seek_before_violation(d->playhead))
             return;
-        status_message_info(d,
-                            "this is just before the first failure: . steps forward, Space plays");
+        status_message_info(d, "this is just before the first failure%s",
+                            if_keyboard(": . steps forward, Space plays"));
     } else if (loop.opening_us > 0) {
         playhead_seek(d->playhead, loop.opening_us);
         if (d->is_loading && d->playhead->last_us <= loop.opening_us)
@@ -176,6 +177,7 @@ static int wait_ms(const struct dashboard *d) {
 static void iterate(struct dashboard *d) {
     const bool keys = display_wait(wait_ms(d), control_wake_fds(d->session->control));
     d->real_now_us = clock_now_us();
+    touch_set_enabled(display_traits().is_touch);
 
     const struct display_signals signals = display_take_signals();
     if (signals.terminating_signal != 0)
@@ -241,6 +243,7 @@ void loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     d->is_ascii = options->ascii;
     d->is_readonly = options->readonly;
     d->can_quit = display_can_quit();
+    touch_set_enabled(display_traits().is_touch);
     d->is_scripted = options->key_script != NULL;
     d->is_live = !session->reads_trace;
     d->is_loading = !d->is_live;

@@ -20,6 +20,7 @@
 #include "tui/model/lesson.h"
 #include "tui/model/limits.h"
 #include "tui/model/progress.h"
+#include "tui/model/touch.h"
 #include "tui/pages/last_incident.h"
 #include "tui/pages/lesson_pane.h"
 #include "tui/pages/page_prompt.h"
@@ -31,7 +32,6 @@
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
-#include "tui/widgets/touch.h"
 #include "web/web_imports.h"
 
 /* ---- buttons, in place of the footer --------------------------------------------------------- */
@@ -298,7 +298,7 @@ void buttons_write(struct dashboard *d, struct writer *json) {
 
         writer_end(json);
         writer_put(json, NULL, label);
-        writer_put(json, NULL, touch_adapt_hint(keys[i]->help != NULL ? keys[i]->help : "").data);
+        writer_put(json, NULL, keys[i]->help != NULL ? keys[i]->help : "");
         writer_put(json, NULL, is_page_key(d, keys[i]));
         writer_end(json);
     }
@@ -432,7 +432,7 @@ void screen_reader_write(const struct dashboard *d, bool was_key_pressed, struct
 
     writer_begin(json, "announcements", '[');
     /* An echo only repeats the command, which the incident already includes. */
-    writer_put(json, NULL, d->status_is_echo ? "" : touch_adapt_hint(d->status_message).data);
+    writer_put(json, NULL, d->status_is_echo ? "" : d->status_message);
     writer_put(json, NULL, page_on_top(d) == &main_page ? "" : page_on_top(d)->title);
     writer_put(json, NULL, opened);
     write_lesson(d, json);

@@ -7,9 +7,6 @@
 #include "tui/draw/layout.h"
 #include "tui/model/dashboard.h"
 
-/* Label of the touch button for Enter during a lesson. */
-#define LESSON_CONTINUE "continue"
-
 /* Appends a page's text as one line.  On a touch screen, omits the hints about keys. */
 void lesson_pane_append_text(const struct runner_page *page, struct text *out);
 /* Appends the label of the button that performs the page's requested action. */

@@ -11,6 +11,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/pending.h"
 #include "tui/model/targets.h"
+#include "tui/model/touch.h"
 #include "tui/subject_tui.h"
 
 void key_kill_or_pause(struct dashboard *d) {
@@ -19,8 +20,8 @@ void key_kill_or_pause(struct dashboard *d) {
     if (!node->live && targets_revive(d) != d->selected_node)
         status_message_error(d, "%s has not started yet", node_name(d->selected_node));
     else if (!node->live)
-        status_message_error(d, "%s is %sdown: r revives it", node_name(d->selected_node),
-                             d->last_key == 'k' ? "already " : "");
+        status_message_error(d, "%s is %sdown%s", node_name(d->selected_node),
+                             d->last_key == 'k' ? "already " : "", if_keyboard(": r revives it"));
     else if (d->last_key == 'k')
         action_submit_to_node(d, COMMAND_KILL, d->selected_node);
     else
@@ -32,8 +33,8 @@ void key_revive(struct dashboard *d) {
     if (node != NODE_NONE)
         action_submit_to_node(d, COMMAND_REVIVE, node);
     else if (dashboard_selected_state(d)->paused_by_command)
-        status_message_error(d, "%s is paused, not down: s resumes it",
-                             node_name(d->selected_node));
+        status_message_error(d, "%s is paused, not down%s", node_name(d->selected_node),
+                             if_keyboard(": s resumes it"));
     else
         status_message_error(d, "no node is down");
 }

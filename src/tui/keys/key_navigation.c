@@ -8,6 +8,7 @@
 #include "tui/draw/cells.h"
 #include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/touch.h"
 #include "tui/terminal/keycodes.h"
 #include "tui/terminal/display.h"
 #include "tui/widgets/key.h"
@@ -33,7 +34,8 @@ static void select_towards(struct dashboard *d, int down, int right) {
     }
 
     if (d->selected_node == from)
-        status_message_error(d, "no node in that direction; Tab selects the next one");
+        status_message_error(d, "no node in that direction%s",
+                             if_keyboard("; Tab selects the next one"));
 }
 
 void key_select(struct dashboard *d) {

@@ -12,6 +12,7 @@
 #include "tui/model/pace.h"
 #include "tui/model/playhead.h"
 #include "tui/model/speed.h"
+#include "tui/model/touch.h"
 
 #define PAUSED_BY_LESSON "this page has stopped the clock; it runs again when the lesson continues"
 
@@ -51,7 +52,7 @@ void key_jump(struct dashboard *d) {
     else if (!d->playhead->is_past)
         status_message_error(d, "this is the present; , goes back in time");
     else if (d->is_live)
-        status_message_error(d, "no later %s yet; n returns to now", noun);
+        status_message_error(d, "no later %s yet%s", noun, if_keyboard("; n returns to now"));
     else
         status_message_error(d, "no later %s%s", noun, d->is_loading ? " has been read yet" : "");
 }
@@ -89,6 +90,7 @@ void key_step(struct dashboard *d) {
         if (d->is_paused)
             engine_run_for(&d->session->engine, speed_step_us(d));
         else
-            status_message_error(d, "the clock is running: Space stops it, and then . steps");
+            status_message_error(d, "the clock is running%s",
+                                 if_keyboard(": Space stops it, and then . steps"));
     }
 }

@@ -13,6 +13,7 @@
 #include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/speed.h"
+#include "tui/model/touch.h"
 
 /* Starts watching the condition at now_us.  If it is already true, only its next change to true is
  * a hit. */
@@ -75,8 +76,8 @@ struct text breakpoint_report_hit(struct dashboard *d) {
     struct text message = status_message_begin(d);
     text_append(&message, "until ");
     condition_print(&d->breakpoint.condition, &message);
-    text_appendf(&message, ": true at %s; Space to continue",
-                 compact_clock(d->breakpoint.hit_us).data);
+    text_appendf(&message, ": true at %s%s", compact_clock(d->breakpoint.hit_us).data,
+                 if_keyboard("; Space to continue"));
     return message;
 }
 

@@ -13,6 +13,7 @@
 #include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
+#include "tui/model/touch.h"
 
 void compare_mode_close(struct dashboard *d) {
     comparison_close(d->comparison_cluster);
@@ -31,7 +32,8 @@ bool compare_mode_open(struct dashboard *d, const struct settings *overrides) {
     if (is_too_late(d))
         return status_message_error(
             d, "no second cluster: %s",
-            d->is_live ? "it must start before the first fault; use :restart, then W"
+            d->is_live ? text_temp("it must start before the first fault%s",
+                                   if_keyboard("; use :restart, then W"))
                        : "this cluster cannot be simulated; see ringleader run --with");
 
     struct comparison *comparison = comparison_open(&d->session->header, overrides, &error);
@@ -43,7 +45,8 @@ bool compare_mode_open(struct dashboard *d, const struct settings *overrides) {
 
     struct text label = text_local(STATUS_MESSAGE_BYTES);
     comparison_append_label(comparison, COMPARISON_SECOND, &label);
-    status_message_info(d, "second cluster: %s; W closes it, :compare chooses another", label.data);
+    status_message_info(d, "second cluster: %s%s", label.data,
+                        if_keyboard("; W closes it, :compare chooses another"));
     return true;
 }
 

@@ -11,6 +11,7 @@
 #include "tui/model/lesson.h"
 #include "tui/model/next_run.h"
 #include "tui/model/progress.h"
+#include "tui/model/touch.h"
 
 /* ---- current position ---- */
 
@@ -84,10 +85,10 @@ bool course_describe_last_page(const struct dashboard *d, struct text *out) {
     const int next = following_lesson(d);
     if (next == NO_LESSON) {
         describe_end(out);
-        text_append(out, "  (Enter closes this text)");
+        text_append(out, if_keyboard("  (Enter closes this text)"));
     } else {
-        text_appendf(out, "Enter begins lesson %d: %s  (Esc stays here)", next + 1,
-                     builtins[next].name);
+        text_appendf(out, "%s begins lesson %d: %s%s", touch_enter_name(), next + 1,
+                     builtins[next].name, if_keyboard("  (Esc stays here)"));
     }
     return true;
 }
@@ -122,7 +123,7 @@ bool course_handle_enter_key(struct dashboard *d) {
 
     struct text message = status_message_begin(d);
     describe_end(&message);
-    text_append(&message, "; L has more to try");
+    text_append(&message, if_keyboard("; L has more to try"));
     return false; /* the caller still has to turn the page */
 }
 

@@ -24,6 +24,7 @@
 #include "tui/model/playback.h"
 #include "tui/model/speed.h"
 #include "tui/model/compare_mode.h"
+#include "tui/model/touch.h"
 
 /* ---- the expected view ---- */
 
@@ -63,23 +64,24 @@ static bool is_blocked(const struct dashboard *d, const struct runner_page *page
 
 bool lesson_describe_off_track(const struct dashboard *d, struct text *out) {
     const struct lesson *lesson = &d->lesson;
+    const char *enter = touch_enter_name();
     struct runner_page page;
     if (!dashboard_lesson_page(d, &page))
         return false;
     if (d->session->runner.is_interrupted && page.awaits == PAGE_RIDDLE) {
-        text_appendf(out, "not solved yet: keep trying; Enter %s",
+        text_appendf(out, "not solved yet: keep trying; %s %s", enter,
                      journal_can_replay(d) ? "undoes your attempt" : "starts the lesson again");
     } else if (d->session->runner.is_interrupted) {
-        text_appendf(out, "Enter %s your experiment: ",
+        text_appendf(out, "%s %s your experiment: ", enter,
                      journal_can_replay(d) ? "returns to this page and undoes"
                                            : "starts the lesson again after");
         command_print(&lesson->interrupted_by, out);
     } else if (d->playhead->is_past && !lesson->view.is_past) {
-        text_append(out, "this is the past: Enter returns to the lesson");
+        text_appendf(out, "this is the past: %s returns to the lesson", enter);
     } else if (!text_equal(d->page_name, lesson->view.page_name) || comparison_differs(d)) {
-        text_append(out, "the lesson is about another view: Enter returns to it");
+        text_appendf(out, "the lesson is about another view: %s returns to it", enter);
     } else if (is_blocked(d, &page)) {
-        text_append(out, "the page needs a running clock: Enter starts it");
+        text_appendf(out, "the page needs a running clock: %s starts it", enter);
     }
 
     return out->data[0] != '\0';

@@ -19,6 +19,7 @@
 #include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/targets.h"
+#include "tui/model/touch.h"
 #include "tui/subject_tui.h"
 
 enum {
@@ -73,8 +74,8 @@ static void begin_wait(struct dashboard *d) {
 void pending_add(struct dashboard *d, enum pending_fault fault) {
     struct pending *self = &d->pending;
     if (self->count == PENDING_MAX) {
-        status_message_error(d, "%d faults are already waiting for a leader; Esc cancels them",
-                             PENDING_MAX);
+        status_message_error(d, "%d faults are already waiting for a leader%s", PENDING_MAX,
+                             if_keyboard("; Esc cancels them"));
         return;
     }
 
@@ -155,6 +156,6 @@ void pending_describe(const struct dashboard *d, struct text *out) {
     if (self->count > 1)
         text_appendf(out, ", then %d more", self->count - 1);
     if (leader == NODE_NONE && d->is_paused)
-        text_append(out, "; Space starts the clock");
-    text_append(out, "; Esc cancels");
+        text_append(out, if_keyboard("; Space starts the clock"));
+    text_append(out, if_keyboard("; Esc cancels"));
 }

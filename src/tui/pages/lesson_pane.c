@@ -17,11 +17,11 @@
 #include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/lesson.h"
+#include "tui/model/touch.h"
 #include "tui/terminal/keycodes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
-#include "tui/widgets/touch.h"
 
 enum { TEXT_BYTES = EVENT_TEXT_BYTES + 40, PAGE_BYTES = PAGE_LINES_MAX * EVENT_TEXT_BYTES };
 
@@ -133,22 +133,6 @@ void lesson_pane_append_button_label(const struct dashboard *d, const struct run
         text_append(out, LESSON_CONTINUE);
 }
 
-/* Appends a prompt adapted for a touch screen: without key hints, and with the button's label
- * instead of "Enter". */
-static void append_for_touch(const char *prompt, struct text *out) {
-    struct text plain = text_local(TEXT_BYTES);
-    touch_strip_key_parentheticals(prompt, &plain);
-
-    const char *enter = strstr(plain.data, "Enter");
-    if (enter == NULL) {
-        text_append(out, plain.data);
-        return;
-    }
-
-    text_append_n(out, plain.data, (size_t)(enter - plain.data));
-    text_appendf(out, "\"" LESSON_CONTINUE "\"%s", enter + strlen("Enter"));
-}
-
 /* Appends the tap that the page asks for.  Returns false if the page only waits for the cluster. */
 static bool describe_tap(const struct dashboard *d, const struct runner_page *page,
                          struct text *out) {
@@ -167,9 +151,8 @@ static bool describe_tap(const struct dashboard *d, const struct runner_page *pa
     return true;
 }
 
-/* Like lesson_pane_describe_prompt(), but may still mention keys on a touch screen. */
-static bool describe_prompt(const struct dashboard *d, const struct runner_page *page,
-                            struct text *out) {
+bool lesson_pane_describe_prompt(const struct dashboard *d, const struct runner_page *page,
+                                 struct text *out) {
     if (lesson_describe_off_track(d, out))
         return true;
     if (course_describe_last_page(d, out))
@@ -197,7 +180,7 @@ static bool describe_prompt(const struct dashboard *d, const struct runner_page 
         else if (page->is_automatic)
             text_append(out, "watch ...");
         else
-            text_appendf(out, "until: %s  (Enter skips it)", page->text);
+            text_appendf(out, "until: %s%s", page->text, if_keyboard("  (Enter skips it)"));
         break;
     case PAGE_CHOICE:
         text_appendf(out, "what do you think? press 1 %s %d  (Enter: no guess)",
@@ -209,18 +192,6 @@ static bool describe_prompt(const struct dashboard *d, const struct runner_page 
     }
 
     return false;
-}
-
-bool lesson_pane_describe_prompt(const struct dashboard *d, const struct runner_page *page,
-                                 struct text *out) {
-    struct text prompt = text_local(TEXT_BYTES);
-    const bool off_track = describe_prompt(d, page, &prompt);
-
-    if (touch_is_enabled())
-        append_for_touch(prompt.data, out);
-    else
-        text_append(out, prompt.data);
-    return off_track;
 }
 
 bool lesson_pane_replaces_hints(const struct dashboard *d) {
@@ -235,7 +206,7 @@ bool lesson_pane_replaces_hints(const struct dashboard *d) {
 static struct rect draw_title(const struct dashboard *d, const struct runner_page *page,
                               struct cells *cells, struct rect rect) {
     enum { FRAME_COLS = 8 }; /* columns around the two texts */
-    const char *exit_hint = touch_is_enabled() ? "" : "Esc ends it";
+    const char *exit_hint = if_keyboard("Esc ends it");
     struct text position = text_local(TEXT_BYTES);
 
     /* A scenario started with `:run` is not part of the course. */

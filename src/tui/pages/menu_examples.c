@@ -23,10 +23,10 @@
 #include "tui/model/next_run.h"
 #include "tui/model/progress.h"
 #include "tui/model/compare_mode.h"
+#include "tui/model/touch.h"
 #include "tui/pages/page_menu.h"
 #include "tui/pages/page_prompt.h"
 #include "tui/subject_tui.h"
-#include "tui/widgets/touch.h"
 
 static char sources[MENU_ROWS_MAX][PROMPT_LINE_BYTES]; /* the scenario that each row opens */
 

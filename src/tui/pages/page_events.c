@@ -17,6 +17,7 @@
 #include "tui/keys/key_navigation.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
+#include "tui/model/touch.h"
 #include "tui/pages/page_search.h"
 #include "tui/pages/pages.h" /* events_page */
 #include "core/describe/incident.h"
@@ -27,7 +28,6 @@
 #include "tui/widgets/line_editor.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
-#include "tui/widgets/touch.h"
 
 enum { TIME_COLS = 8, TEXT_COL = 11, LINE_BYTES = 320 };
 
@@ -183,7 +183,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     if (list.count == 0)
         draw_text_truncated(
             cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
-            filtered ? touch_adapt_hint("no line contains this; Esc shows all again").data
+            filtered ? text_temp("no line contains this%s", if_keyboard("; Esc shows all again"))
                      : "nothing has happened yet");
     if (search_is_open_on(d, &events_page))
         line_editor_draw(&scroll_state->search, '/', LINE_NO_ERROR, layout->message, cells);

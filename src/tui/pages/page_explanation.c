@@ -26,6 +26,7 @@
 #include "core/describe/explanation_failover.h"
 #include "core/describe/explanation_node.h"
 #include "core/describe/compact.h"
+#include "tui/model/touch.h"
 #include "tui/terminal/keycodes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
@@ -229,8 +230,8 @@ static void toggle_rule(struct dashboard *d) {
 /* Returns true if an event is being explained; otherwise shows an error. */
 static bool require_event(struct dashboard *d) {
     if (!explains_events(d))
-        return status_message_error(d,
-                                    "the events of a real system are not explained; e lists them");
+        return status_message_error(d, "the events of a real system are not explained%s",
+                                    if_keyboard("; e lists them"));
     return history_has(&d->playhead->history, state.number) ||
            status_message_error_no_earlier(d, none_yet);
 }

@@ -24,6 +24,7 @@
 #include "tui/model/lesson.h"
 #include "tui/model/scenario_control.h"
 #include "tui/model/playback.h"
+#include "tui/model/touch.h"
 #include "tui/pages/bars.h"
 #include "tui/pages/panel_format.h"
 #include "tui/pages/headline.h"
@@ -38,7 +39,6 @@
 #include "tui/terminal/display.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
-#include "tui/widgets/touch.h"
 
 /* ---- the incident summary ---- */
 

@@ -10,13 +10,13 @@
 #include "tui/draw/style.h"
 #include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/touch.h"
 #include "tui/pages/page_search.h"
 #include "tui/pages/pages.h"
 #include "tui/widgets/input_dialog.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/line_editor.h"
 #include "tui/widgets/page.h"
-#include "tui/widgets/touch.h"
 
 enum {
     MENU_COLS = 116,

@@ -23,11 +23,11 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/pending.h"
 #include "tui/model/targets.h"
+#include "tui/model/touch.h"
 #include "tui/pages/pages.h"
 #include "tui/subject_tui.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
-#include "tui/widgets/touch.h"
 
 static uint8_t partition_group[NODES_MAX]; /* of each node; below NODES_MAX */
 
@@ -94,7 +94,8 @@ static void apply(struct dashboard *d) {
     else if (waits)
         pending_add(d, PENDING_PARTITION);
     else if (command.kind == COMMAND_PARTITION && state_reflects_command(d->view->state, &command))
-        status_message_error(d, "the network is already partitioned like this: h heals it");
+        status_message_error(d, "the network is already partitioned like this%s",
+                             if_keyboard(": h heals it"));
     else if (action_prepare(d))
         action_submit(d, &command, 1);
 }
@@ -128,7 +129,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     /* The explanation goes into the second row, or else 2 blanks after the statement. */
     const int cols = cells_put_text(cells, rect, 0, 1, STYLE_TITLE, statement.data);
     if (rect.rows > 1)
-        draw_wrapped_text(cells, rect, 1, STYLE_PLAIN, touch_adapt_hint(meaning.data).data);
+        draw_wrapped_text(cells, rect, 1, STYLE_PLAIN, meaning.data);
     else
         draw_text_truncated(cells, rect, 0, 3 + cols, rect.cols - cols - 4, STYLE_PLAIN,
                             meaning.data);

@@ -34,6 +34,7 @@
 #include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/playback.h"
+#include "tui/model/touch.h"
 #include "tui/pages/diagram.h"
 #include "tui/pages/page_help.h"
 #include "tui/pages/pages.h"
@@ -42,7 +43,6 @@
 #include "tui/terminal/keycodes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
-#include "tui/widgets/touch.h"
 
 enum {
     GUTTER = 10, /* "  12.340 " */

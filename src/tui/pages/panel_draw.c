@@ -25,6 +25,7 @@
 #include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/lesson.h"
+#include "tui/model/touch.h"
 #include "tui/pages/bars.h"
 #include "tui/pages/panel_format.h"
 #include "tui/pages/pages.h"
@@ -34,7 +35,6 @@
 #include "tui/terminal/display.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
-#include "tui/widgets/touch.h"
 
 enum {
     BAR_COLS_MIN = 4,

@@ -21,12 +21,12 @@
 #include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/targets.h"
+#include "tui/model/touch.h"
 #include "tui/pages/panel_format.h"
 #include "tui/pages/page_output.h"
 #include "tui/pages/scene.h"
 #include "tui/subject_tui.h"
 #include "tui/widgets/key.h"
-#include "tui/widgets/touch.h"
 
 enum {
     /* Fits the longest quote in one row, with its quotation marks in the margins. */

@@ -41,11 +41,11 @@
 #include "tui/model/pending.h"
 #include "tui/model/speed.h"
 #include "tui/model/targets.h"
+#include "tui/model/touch.h"
 #include "tui/pages/lesson_pane.h"
 #include "tui/pages/panel_format.h"
 #include "tui/pages/scene.h"
 #include "tui/subject_tui.h"
-#include "tui/widgets/touch.h"
 
 /* Removes the items that a lesson has not explained yet. */
 static void remove_hidden(const struct dashboard *d, struct strip *strip) {
@@ -61,7 +61,7 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
     if (past && d->is_live) {
         strip_add(strip, 19, STYLE_WARN, "%s PAST %s ago%s", glyph,
                   compact_duration(dashboard_newest_us(d) - d->now_us).data,
-                  touch_is_enabled() ? "" : ", n returns");
+                  if_keyboard(", n returns"));
     } else if (past) {
         strip_add(strip, 19, STYLE_WARN, "REPLAY %s %s of %s", glyph,
                   compact_bare_timestamp(d->now_us).data,
@@ -466,7 +466,7 @@ static enum style describe_situation(const struct dashboard *d, struct text *out
     struct text advice = text_local(40);
     append_advice(d, summary.advice, &advice);
     if (text_columns(out->data) + text_columns(advice.data) <= d->cols - 2)
-        text_append(out, advice.data);
+        text_append(out, if_keyboard(advice.data));
 
     return styles[summary.severity];
 }
@@ -510,5 +510,5 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
         style = d->status_is_error ? STYLE_ERROR : STYLE_TITLE;
 
     draw_wrapped_text(cells, layout->message, 0, style,
-                      touch_adapt_hint(shows_message ? d->status_message : sentence.data).data);
+                      shows_message ? d->status_message : sentence.data);
 }

@@ -1,7 +1,7 @@
 /* Tests that a touch screen shows hints and lessons without the parts that name keys. */
 #include "core/base/text.h"
-#include "tui/widgets/touch.h"
 
+#include "tui/model/touch.h"
 #include "unit/test.h"
 
 TEST(a_lesson_loses_only_the_parentheses_that_name_keys) {
@@ -12,11 +12,12 @@ TEST(a_lesson_loses_only_the_parentheses_that_name_keys) {
            "Press K; it is (not closed => Press K; it is (not closed\n");
 }
 
-TEST(a_hint_loses_the_clauses_that_name_keys) {
-    SCRIPT(touch_strip_key_hints, "A is down: r revives it => A is down\n"
-                                  "A is down; 4 r revives D; B leads => A is down; B leads\n"
-                                  "Nobody leads. Press h to heal. => Nobody leads.\n"
-                                  "B leads; a vote lasts 2.5 s => B leads; a vote lasts 2.5 s\n"
-                                  "the start: . steps forward; , goes back => the start\n"
-                                  "Space plays => Space plays\n");
+TEST(only_a_keyboard_gets_the_hints_that_name_keys) {
+    touch_set_enabled(true);
+    assert_string_equal(if_keyboard("; r revives it"), "");
+    assert_string_equal(touch_enter_name(), "\"continue\"");
+
+    touch_set_enabled(false);
+    assert_string_equal(if_keyboard("; r revives it"), "; r revives it");
+    assert_string_equal(touch_enter_name(), "Enter");
 }

@@ -1,15 +1,27 @@
-/* Removes references to keys from hints.  Hints and lessons are written once, for a keyboard, and
- * name keys only in parentheses or in a separate clause. */
-#include "tui/widgets/touch.h"
+/* Lesson files are written once, for a keyboard, and name keys only in parentheses. */
+#include "tui/model/touch.h"
 
 #include <string.h>
 
 #include "core/base/macros.h"
 #include "core/base/text.h"
-#include "tui/terminal/display.h"
+
+static bool is_enabled;
+
+void touch_set_enabled(bool is_touch) {
+    is_enabled = is_touch;
+}
 
 bool touch_is_enabled(void) {
-    return display_traits().is_touch;
+    return is_enabled;
+}
+
+const char *if_keyboard(const char *hint) {
+    return touch_is_enabled() ? "" : hint;
+}
+
+const char *touch_enter_name(void) {
+    return touch_is_enabled() ? "\"" LESSON_CONTINUE "\"" : "Enter";
 }
 
 /* Returns true if the word names a key or says to press one.  `follows_number` is true if a number
@@ -61,42 +73,4 @@ void touch_strip_key_parentheticals(const char *text, struct text *out) {
         else
             text_append_char(out, *at++);
     }
-}
-
-/* Returns where the clause that begins at `at` ends: at a semicolon, colon or full stop at the
- * end of a word, or else at the end of the text. */
-static const char *end_of_clause(const char *at) {
-    for (const char *first = at; *at != '\0'; at++) {
-        const bool follows_word = at > first && at[-1] != ' ';
-        if (follows_word && strchr(";:.", *at) != NULL && (at[1] == ' ' || at[1] == '\0'))
-            break;
-    }
-
-    return at;
-}
-
-void touch_strip_key_hints(const char *text, struct text *out) {
-    struct text plain = text_local(HINT_BYTES);
-    touch_strip_key_parentheticals(text, &plain);
-
-    const char *at = end_of_clause(plain.data);
-    text_append_n(out, plain.data, (size_t)(at - plain.data));
-
-    /* Each further clause is kept or dropped together with the punctuation before it. */
-    while (*at != '\0') {
-        const char *end = end_of_clause(at + 1);
-        if (!names_key(at, end))
-            text_append_n(out, at, (size_t)(end - at));
-        at = end;
-    }
-}
-
-struct hint touch_adapt_hint(const char *text) {
-    struct hint hint;
-    struct text out = text_init(hint.data, sizeof hint.data);
-    if (touch_is_enabled())
-        touch_strip_key_hints(text, &out);
-    else
-        text_append(&out, text);
-    return hint;
 }
