@@ -296,6 +296,7 @@ TEST(a_late_leader_name_is_only_a_possible_cause_and_only_at_the_old_leader) {
         start(fast);
         fail_over();
         run_for((struct load){ .retries_a = retries }, 10000);
+        run_for(fast, 30000);
         assert_int_equal(finish(fast), EXIT_VIOLATED);
         assert_int_equal(strstr(report(), "leader-name-delay") != NULL, retries);
         assert_int_equal(strstr(report(), "Ask again.") != NULL, retries);
