@@ -41,6 +41,7 @@
 #define VERB_TIMEOUT_NS (60 * NS_PER_S) /* for verbs that run outside the sandboxes */
 #define PYTHON_DIR "python"             /* in package_dir() */
 enum { SOURCE_BYTES_MAX = 256 << 10, VERB_OUTPUT_BYTES_MAX = 4 << 20 };
+enum { INSTALL_BYTES = 256 }; /* the command must fit into an error message */
 
 /* ---- lookup ---- */
 
@@ -325,6 +326,8 @@ static void append_exports(const struct adapter_file *file, struct text *out) {
     const uint8_t end = (uint8_t)time_min(
         time_max(file->first_node + SYSTEM_NODES, node_names_list_length(names)), NODES_MAX);
 
+    /* The launcher removes $NODE_DIR, and so whatever a program leaves in its TMPDIR. */
+    text_append(out, "export TMPDIR=\"$NODE_DIR\"; ");
     /* Python cannot write its __pycache__ from a sandbox, so it must do that now. */
     text_appendf(out, "export PYTHONDONTWRITEBYTECODE= TIMEOUTS=%s FIRST_NODE=%s NODES='",
                  file->has_short_timeouts ? "short" : "default", node_name(file->first_node));
@@ -476,6 +479,8 @@ enum err adapter_file_load(struct adapter_file *file, const struct program_confi
         err = load_class(file, info);
     else if (err == ERR_NONE && file->path[0] != '\0')
         err = load_script(file, info);
+    if (err == ERR_NONE && strlen(adapter_file_value(file, "install")) >= INSTALL_BYTES)
+        err = reject_length(file, "install", INSTALL_BYTES, info);
     if (err == ERR_NONE)
         err = register_secrets(file, info);
     if (err != ERR_NONE || file->config_files[0] == '\0' ||
@@ -535,8 +540,6 @@ static enum err read_advice(const struct adapter_file *file, bool is_store,
 static void read_configuration(const struct adapter_file *file, struct system_setup *setup) {
     static const char *const keys[CHANGE_KIND_COUNT] = { "replaced", "dropped" };
     setup->reports_settings = text_equal(adapter_file_value(file, "settings"), "yes");
-    text_copy(setup->fixed_addresses, sizeof setup->fixed_addresses,
-              adapter_file_value(file, "fixed-addresses"));
     setup->changes = (struct config_changes){ .omitted_count = 0 };
 
     for (enum change_kind kind = 0; kind < CHANGE_KIND_COUNT; kind++) {
@@ -615,9 +618,12 @@ enum err adapter_file_query_version(const struct adapter_file *file, struct node
         add_version(replies, i, setup);
     }
 
-    text_copy(setup->title, sizeof setup->title, adapter_file_value(file, "system"));
     read_configuration(file, setup);
-    return read_advice(file, programs_are_service(programs), setup, info);
+    enum err err = adapter_file_copy_value(file, "system", setup->title, sizeof setup->title, info);
+    if (err == ERR_NONE)
+        err = adapter_file_copy_value(file, "fixed-addresses", setup->fixed_addresses,
+                                      sizeof setup->fixed_addresses, info);
+    return err == ERR_NONE ? read_advice(file, programs_are_service(programs), setup, info) : err;
 }
 
 void adapter_file_describe(struct adapter_file *file, struct text *version, struct text *install) {

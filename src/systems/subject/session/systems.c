@@ -206,8 +206,13 @@ static enum err identify_client(const struct adapter_file *file, struct system_s
     if (!setup->has_clients || setup->has_custom_client)
         return ERR_NONE;
 
-    const char *name = adapter_file_value(file, "client");
-    text_copy(setup->driver, sizeof setup->driver, text_equal(name, "yes") ? "" : name);
+    const enum err err =
+        adapter_file_copy_value(file, "client", setup->driver, sizeof setup->driver, info);
+    if (err != ERR_NONE)
+        return err;
+
+    if (text_equal(setup->driver, "yes"))
+        setup->driver[0] = '\0';
     setup->stores_nothing = text_equal(adapter_file_value(file, "stores-data"), "no");
     return read_duration(file, "client-timeout", &setup->driver_timeout_us, info);
 }
@@ -412,8 +417,9 @@ static enum err read_defaults(const struct adapter_file *file, struct system_set
     for (size_t i = 0; err == ERR_NONE && i < COUNT_OF(defaults); i++)
         err = adapter_file_apply_default(file, defaults[i], has_default_timeouts, declared, info);
 
-    text_copy(setup->detector.name, sizeof setup->detector.name,
-              adapter_file_value(file, "detector"));
+    if (err == ERR_NONE)
+        err = adapter_file_copy_value(file, "detector", setup->detector.name,
+                                      sizeof setup->detector.name, info);
     if (err == ERR_NONE)
         err = adapter_file_copy_value(file, "detector-timeout", setup->detector.setting,
                                       sizeof setup->detector.setting, info);
