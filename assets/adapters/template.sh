@@ -20,10 +20,11 @@ start)
         --listen-peer-urls "http://$IP:2380" --initial-advertise-peer-urls "http://$NODE:2380"
     ;;
 state)
-    # EDIT 4. Print the role of this node's server. Print nothing if it does not respond.
-    case $(etcdctl endpoint status) in
+    # EDIT 4. Print the role of this node's server. Fail if it does not respond.
+    status=$(etcdctl endpoint status) || exit
+    case $status in
     *true*) echo leader ;;
-    *false*) echo follower ;;
+    *) echo follower ;;
     esac
     ;;
 

@@ -19,10 +19,14 @@ struct save_dir {
     const char *requested_path;
     struct overwrite_policy overwrite;
 
-    char path[SAVE_DIR_BYTES]; /* "" until the directory is created */
+    char path[SAVE_DIR_BYTES];      /* "" until the directory is created */
+    char start_logs_path[PATH_MAX]; /* the logs of the first failed start, or "" */
     enum err err;
     struct err_info info;
 };
+
+/* Returns true if a cluster did not start, and its logs may say why. */
+bool save_is_failed_start(const struct campaign_run *run);
 
 /* Saves a finished run, loads entry->record, and adds the directory to results->saved_dirs.  If
  * entry->scenario is NULL, the saved scenario consists of the run's recorded commands. */

@@ -24,6 +24,8 @@ void scratch_prepare(struct scratch *self, struct run_spec *spec);
 /* Copies the stderr of the node programs to spec->scratch_log_dir.  Call this before another run
  * reuses their processes.  The directory is created only if there is output. */
 void scratch_save_logs(const struct run_spec *spec, const struct engine *engine);
+/* Returns true if any node has logged something. */
+bool scratch_has_logs(const struct scratch *self);
 
 /* Copies a file.  Errors: ERR_READ, ERR_WRITE. */
 enum err scratch_copy_file(const char *from, struct overwrite_policy overwrite, const char *to,

@@ -128,7 +128,8 @@ static bool can_have_trace(const struct run_result *result) {
 
 static void save_requested(struct reporter *self, struct entry *entry, struct campaign_run *run) {
     const bool is_worst = results_is_worst_so_far(&self->results, entry);
-    const bool has_failed = entry->exit_code == EXIT_VIOLATED && !entry->is_skipped;
+    const bool has_failed =
+        (entry->exit_code == EXIT_VIOLATED || save_is_failed_start(run)) && !entry->is_skipped;
     const bool had_record = entry->record != NULL;
     struct err_info info = {};
 
@@ -209,6 +210,8 @@ static void print_saved(const struct reporter *self) {
         print(out, "%s%s", before, dir.data);
     print(out, ".%s%s\n", results->show_command[0] != '\0' ? " To see the failure: " : "",
           results->show_command);
+    if (self->save.start_logs_path[0] != '\0')
+        print(out, "The logs of the failed start are in %s.\n", self->save.start_logs_path);
 }
 
 static int finish(struct reporter *self) {

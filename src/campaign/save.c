@@ -202,6 +202,11 @@ static bool is_name_taken(const struct save_dir *self, const struct results *res
     return false;
 }
 
+bool save_is_failed_start(const struct campaign_run *run) {
+    return run->spec.header.subject->has_startup && !run->result.has_started &&
+           run->result.cause != CAUSE_INTERRUPTED && scratch_has_logs(&run->scratch);
+}
+
 void save_run(struct save_dir *self, struct results *results, struct entry *entry,
               struct campaign_run *run) {
     char path[PATH_MAX];
@@ -223,6 +228,8 @@ void save_run(struct save_dir *self, struct results *results, struct entry *entr
     record_saved_run(self, results, entry, &run->result, path);
     if (access(run->scratch.log_dir, F_OK) == 0)
         self->err = copy_logs(run, join_path(path, self->path, name.data, "-logs"), &self->info);
+    if (self->err == ERR_NONE && self->start_logs_path[0] == '\0' && save_is_failed_start(run))
+        ENSURE(text_copy_exact(self->start_logs_path, sizeof self->start_logs_path, path));
     if (self->err == ERR_NONE)
         self->err = write_scenario(self, entry, &run->spec,
                                    join_path(path, self->path, name.data, ".ring"));

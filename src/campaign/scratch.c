@@ -3,6 +3,7 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
@@ -84,6 +85,22 @@ void scratch_save_logs(const struct run_spec *spec, const struct engine *engine)
     for (uint8_t node = 0; node < spec->header.cluster.node_count && spec->scratch_log_dir != NULL;
          node++)
         save_log(engine, node, spec->scratch_log_dir);
+}
+
+bool scratch_has_logs(const struct scratch *self) {
+    DIR *dir = self->log_dir[0] != '\0' ? opendir(self->log_dir) : NULL;
+    if (dir == NULL)
+        return false;
+
+    bool has_logs = false;
+    for (const struct dirent *file; !has_logs && (file = readdir(dir)) != NULL;) {
+        struct stat status;
+        has_logs = fstatat(dirfd(dir), file->d_name, &status, AT_SYMLINK_NOFOLLOW) == 0 &&
+                   S_ISREG(status.st_mode) && status.st_size > 0;
+    }
+
+    closedir(dir);
+    return has_logs;
 }
 
 void scratch_remove(const struct scratch *self) {

@@ -123,7 +123,8 @@ def test_only_the_command_decides_what_is_a_failure(cli, script):
 def test_errors_are_told_from_failing_tests(cli, sockets, arguments, code, message):
     done = cli(f"with {arguments}", **sockets)
     assert done.returncode == code and message in done.stderr
-    assert not (cli.directory / "ran").exists() and saved_dirs(cli) == []
+    assert not (cli.directory / "ran").exists()
+    assert saved_dirs(cli) == (["ringleader-failure-1"] if "broken" in arguments else [])
 
 
 def test_a_command_that_ran_and_exits_with_127_gets_its_report(cli, script):

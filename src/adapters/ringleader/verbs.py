@@ -39,7 +39,8 @@ _REASON_LENGTH = 400  # ringleader discards a long line
 
 
 def report_roles(role: Callable[[], object], can_fail_over: Callable[[], bool]) -> NoReturn:
-    """Prints the role forever. Each incarnation is `starting` until role() first succeeds."""
+    """Prints the role forever. Each incarnation is `starting` until role() first succeeds, and says
+    why."""
     has_started = Marker(f"has-lived-{NODE}")
     is_complete = bool(has_started or WAS_READY)
     has_started.set()
@@ -47,13 +48,18 @@ def report_roles(role: Callable[[], object], can_fail_over: Callable[[], bool]) 
     began_s = time.monotonic()
 
     while True:
-        is_complete = is_complete or bool(SPARE or attempt(can_fail_over))
-        line = "spare" if SPARE else attempt(role) if is_complete else None
+        line, starting = None, "starting"
+        try:
+            is_complete = is_complete or bool(SPARE or can_fail_over())
+            line = "spare" if SPARE else role() if is_complete else None
+        except failures() as error:
+            method = "role" if is_complete else "can_fail_over"
+            starting += f": {method}() fails: {error_message(error)[:_REASON_LENGTH]}"
         if line and not has_responded:
             has_responded = True
             WAS_READY.set()
 
-        print(line or exit_report() or ("unknown" if has_responded else "starting"))
+        print(line or exit_report() or ("unknown" if has_responded else starting))
         # A system that starts quickly should not wait for us.
         is_early = not has_responded and time.monotonic() < began_s + 2
         time.sleep(0.04 if is_early else 0.2)

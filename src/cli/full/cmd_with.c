@@ -21,6 +21,7 @@
 #include "campaign/results.h"
 #include "campaign/run.h"
 #include "campaign/run_entry.h"
+#include "campaign/save.h"
 #include "campaign/scenario_results.h"
 #include "cli/campaign_options.h"
 #include "cli/option_row.h"
@@ -178,6 +179,7 @@ static void save(const struct cluster_process *self, struct reporter *reporter,
     const bool has_not_formed = run->result.cause == CAUSE_NOT_STARTED &&
                                 run->result.err == ERR_NONE; /* an error has been printed */
     const bool is_wanted = has_not_formed || has_failed(&self->command) ||
+                           (run != NULL && save_is_failed_start(run)) ||
                            options_has(self->options, "keep") ||
                            options_has(self->options, "report");
     if (!is_wanted) {

@@ -166,7 +166,7 @@ enum {
     WATCH_COUNT = WATCH_OUTPUT + INSTANCE_STREAMS
 };
 
-static void write_unexpected_line(int fd, const char *prefix, const char *line) {
+static void write_redacted_line(int fd, const char *prefix, const char *line) {
     struct text shown = text_local(200);
     redact_append(&shown, line, strlen(line));
     sandbox_io_write_line(fd, prefix, shown.data);
@@ -336,8 +336,8 @@ static void report_lookup_result(struct member_process *self, const char *line) 
     (void)sscanf(line, "%9s", word);
     if (!text_equal(word, "found") && !text_equal(word, "missing") &&
         !text_equal(word, "unknown")) {
-        write_unexpected_line(STDERR_FILENO,
-                              "`lookup` must reply found, missing or unknown, but printed: ", line);
+        write_redacted_line(STDERR_FILENO,
+                            "`lookup` must reply found, missing or unknown, but printed: ", line);
         return;
     }
 
@@ -379,6 +379,16 @@ static void set_state(struct member_process *self, const char *state) {
     }
 
     self->state_expires_us = self->now_us + STATE_EXPIRY_US;
+}
+
+/* Splits the reason off a line "starting: REASON". */
+static void on_state_line(struct member_process *self, const char *line) {
+    static const char prefix[] = ROLE_NAME_STARTING ": ";
+    const bool has_reason = text_starts_with(line, prefix);
+    if (has_reason || text_equal(line, ROLE_NAME_STARTING))
+        write_redacted_line(STDOUT_FILENO, "state-starting ",
+                            has_reason ? line + strlen(prefix) : "");
+    set_state(self, has_reason ? ROLE_NAME_STARTING : line);
 }
 
 /* Reports the line `done`, or `failure_prefix` and the reason. */
@@ -496,10 +506,10 @@ static void on_output(struct member_process *self, enum member_verb kind, const 
         text_equal(word, "yes") || text_equal(word, "no") || text_equal(word, "unknown");
     if (kind == MEMBER_VERB_WRITE &&
         !is_valid_result) { /* otherwise the real reply would be attributed to the next number */
-        write_unexpected_line(STDERR_FILENO,
-                              "the client must reply yes, no or unknown, but printed: ", line);
-        write_unexpected_line(STDOUT_FILENO,
-                              "client-error replies neither yes, no nor unknown, but: ", line);
+        write_redacted_line(STDERR_FILENO,
+                            "the client must reply yes, no or unknown, but printed: ", line);
+        write_redacted_line(STDOUT_FILENO,
+                            "client-error replies neither yes, no nor unknown, but: ", line);
         return;
     }
 
@@ -518,7 +528,7 @@ static void on_output(struct member_process *self, enum member_verb kind, const 
     if (kind == MEMBER_VERB_AGENT)
         on_agent_reply(self, line);
     if (kind == MEMBER_VERB_STATE)
-        set_state(self, line);
+        on_state_line(self, line);
     if (kind == MEMBER_VERB_SETTINGS)
         report_setting(line);
     if (kind == MEMBER_VERB_WRITE)

@@ -119,8 +119,12 @@ static uint8_t describe_system(const struct startup *self, bool is_clock_running
     if (actions_has_pending_setup(self->actions))
         return actions_describe_pending_setup(self->actions, out);
 
-    const bool has_starting_nodes = query_describe_nodes(
-        "", query_with_role(self->host, ROLE_NAME_STARTING), "still `starting`", out);
+    const struct node_set starting = query_with_role(self->host, ROLE_NAME_STARTING);
+    const bool has_starting_nodes = query_describe_nodes("", starting, "still `starting`", out);
+    const uint8_t example = set_first(starting);
+    if (has_starting_nodes && self->state_failure[example].starting_reason[0] != '\0')
+        text_appendf(out, " (on %s, %s)", node_name(example),
+                     self->state_failure[example].starting_reason);
     query_describe_nodes(has_starting_nodes ? ", and " : "",
                          query_with_role(self->host, ROLE_NAME_UNKNOWN),
                          "not responding to `state`", out);

@@ -12,7 +12,12 @@
 enum { REPEATED_FAILURES = 2, PERMANENT_FAILURES = 8 };
 
 bool state_failure_handle_line(struct state_failure *self, const char *line) {
-    static const char prefix[] = "state-fails ";
+    static const char prefix[] = "state-fails ", starting[] = "state-starting ";
+    if (text_starts_with(line, starting)) {
+        text_copy(self->starting_reason, sizeof self->starting_reason, line + strlen(starting));
+        return true;
+    }
+
     /* The init process itself reports `unknown` after each failure. */
     if (text_starts_with(line, "state ") && !text_equal(line, "state " ROLE_NAME_UNKNOWN))
         self->count = 0;

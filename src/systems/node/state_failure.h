@@ -8,13 +8,15 @@
 
 /* Initialize to zero. */
 struct state_failure {
-    int count;       /* failures since the command last printed a state */
-    int status;      /* the exit status of the last failure */
-    char error[144]; /* its last error line, or "" */
+    int count;                 /* failures since the command last printed a state */
+    int status;                /* the exit status of the last failure */
+    char error[144];           /* its last error line, or "" */
+    char starting_reason[160]; /* of the last state "starting: REASON", or "" */
 };
 
 /* Inspects a line that the node sent to ringleader.  Returns true if the line reports a failure of
- * the `state` command ("state-fails STATUS ERROR"), and is thus consumed. */
+ * the `state` command ("state-fails STATUS ERROR") or a reason for `starting` ("state-starting
+ * REASON"), and is thus consumed. */
 bool state_failure_handle_line(struct state_failure *self, const char *line);
 bool state_failure_is_repeated(const struct state_failure *self);
 /* Returns true if the command has been failing for seconds with an error that does not suggest that

@@ -31,7 +31,8 @@ static const struct reference_row verbs[] = {
     { "state",
       .help = "Prints `ROLE [TERM [LEADER]] [position=N] [voters=A,B,C]`, once or in a loop. It is "
               "called again when it exits. ROLE is leader, follower, candidate or a word of yours; "
-              "`starting` delays the faults, and `exited status=N REASON` means that the server "
+              "`starting[: REASON]` delays the faults, and `exited status=N REASON` means that the "
+              "server "
               "has ended. The position, such as a log index, gives the replication lag." },
     { "write", .help = "Reads numbers from stdin, stores each, and replies with one line: `yes "
                        "[NODE]` if it was acknowledged, `no [ERROR]` if it certainly had no "
