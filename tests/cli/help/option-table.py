@@ -1,20 +1,23 @@
 #!/usr/bin/env python3
-"""option-table.py COMMAND checks option-table.rows: every option either takes effect or is rejected.
+"""option-table.py [COMMAND...] checks option-table.rows: every option either takes effect or is rejected.
 
 Prints each cell that is wrong, and each option that a command takes without having a row.
 """
 
 import functools
+import itertools
 import os
 import re
 import shlex
 import subprocess
 import sys
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[2]
 EXIT_USAGE = 2
+WORKERS = 4  # on a busy machine, thousands of short runs in a row spend most of their time waiting for a core
 
 SUBJECTS = {
     "election": "",
@@ -138,18 +141,29 @@ def cells():
                     yield command, subject, option, "".join(context), mark
 
 
-def check(command):
+def accepts(command, option):
+    return not re.search("not for|unknown", run_with(command, "--help", option)[1])
+
+
+def check(command, options, pool):
     own = [cell for cell in cells() if cell[0] == command]
-    for cell in own:
-        if problem := check_cell(*cell):
+    for cell, problem in zip(own, pool.map(lambda cell: check_cell(*cell), own), strict=True):
+        if problem:
             print(*cell[:-1], problem.strip(), flush=True)
 
     listed = {name for _, _, option, _, _ in own for name in options_of(option)}
-    for option in sorted(all_options()):
-        if listed.isdisjoint(options_of(option)) and not re.search("not for|unknown", run_with(command, "--help", option)[1]):
-            print(command, option, "has no row")
+    unlisted = [option for option in options if listed.isdisjoint(options_of(option))]
+    for option in itertools.compress(unlisted, pool.map(functools.partial(accepts, command), unlisted)):
+        print(command, option, "has no row")
+
+
+def main():
+    FILES["results.json"] = run("run", "leader-dies", "--engine", "sim", "--seed", "1", "--format", "json")[2]
+    options = sorted(all_options())
+    with ThreadPoolExecutor(WORKERS) as pool:
+        for command in sys.argv[1:] or COMMANDS:
+            check(command, options, pool)
 
 
 if __name__ == "__main__":
-    FILES["results.json"] = run("run", "leader-dies", "--engine", "sim", "--seed", "1", "--format", "json")[2]
-    check(sys.argv[1])
+    main()
