@@ -659,9 +659,11 @@ static enum err check_operand(const struct subcommand *command, const char *word
     if (command->operand_traits != 0)
         return ERR_NONE;
 
-    return err_describe(
-        info, ERR_USAGE, "`%s` is not a system or an example program%s", text_excerpt(word, 60),
-        hint.data[0] != '\0' ? hint.data : "; put your own program last, after two dashes");
+    return err_describe(info, ERR_USAGE, "`%s` is not a system or an example program%s",
+                        text_excerpt(word, 60),
+                        hint.data[0] != '\0' ? hint.data
+                                             : "; put your own program or adapter last, after two "
+                                               "dashes (ringleader help embedded)");
 }
 
 /* Returns true if the property applies only to subjects that run in real time. */

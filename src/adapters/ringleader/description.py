@@ -1,6 +1,8 @@
 """Generates the header that describes an adapter to the C program."""
 
+import ast
 import dataclasses
+import difflib
 import inspect
 import math
 import re
@@ -11,6 +13,7 @@ from itertools import islice
 from ringleader import haproxy
 from ringleader.addresses import find_repaired
 from ringleader.config import Reason, shareable_values
+from ringleader.errors import UsageError
 from ringleader.library import Library
 from ringleader.node import LETTERS
 from ringleader.system import System
@@ -216,6 +219,27 @@ def _header_lines(system: System) -> Iterator[tuple[str, object]]:
         yield "cluster-variables", f"{name}={_quote(value)}"
 
     yield from _config_lines(system)
+
+
+def check_spelling(system_class: type[System]) -> None:
+    """Raises UsageError if a user's class has a member that nothing uses, and whose name resembles
+    that of a member of System, such as `cleint`. Otherwise the default would apply silently."""
+    if system_class.__module__ != "__main__" or not hasattr(sys.modules["__main__"], "__file__"):
+        return
+
+    nodes = list(ast.walk(ast.parse(inspect.getsource(sys.modules["__main__"]))))
+    used = {node.attr for node in nodes if isinstance(node, ast.Attribute)}
+    used |= {n.id for n in nodes if isinstance(n, ast.Name) and isinstance(n.ctx, ast.Load)}
+    members = vars(system_class)
+    inherited = {name for base in system_class.__bases__ for name in dir(base)}
+    known = {*dir(System), *System.__annotations__}
+    missing = sorted(name for name in known - members.keys() if name[0] != "_")
+    for name in sorted(members.keys() - known - inherited - used):
+        similar = difflib.get_close_matches(name, missing, n=1, cutoff=0.8)
+        if similar and name[0] != "_" and not hasattr(members[name], "is_action"):
+            raise UsageError(
+                f"{system_class.__name__}.{name} is never used; did you mean `{similar[0]}`?"
+            )
 
 
 def header(system: System) -> str:

@@ -254,6 +254,8 @@ def run(system_class: type[System], verb: str, words: Sequence[str]) -> int:
         choose_interpreter(system_class, words)
 
     try:
+        if verb == "describe":
+            description.check_spelling(system_class)
         system = system_class(words)
         if verb == "agent":
             Agent(system, lambda requested: run(system_class, requested, words)).serve()

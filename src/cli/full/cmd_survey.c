@@ -48,9 +48,10 @@ static const struct option_row survey_options[] = {
 static int make_header(const struct options *options, struct trace_header *out) {
     if (!systems_match(&options->settings.programs))
         return diagnostics_usage_error(
-            "survey: expected a real system (ringleader list systems), a server with --works "
-            "PATTERN or --state COMMAND (ringleader help embedded), or a service with --store "
-            "(ringleader help locks); for a node program, use `ringleader test`");
+            "survey: expected a real system (ringleader list systems), an adapter with a line "
+            "`# system: NAME`, a server with --works PATTERN or --state COMMAND (ringleader help "
+            "embedded), or a service with --store (ringleader help locks); for a node program, use "
+            "`ringleader test`");
 
     struct diagnostics diagnostics;
     (void)run_header_build(&options->settings, NULL, NULL, out, &diagnostics);

@@ -41,13 +41,13 @@ static bool is_trailer(const char *line) {
     static const char *const prefixes[] = { "note: ",       "hint: ",    "detail: ",
                                             "usage: ",      "try '",     "try `",
                                             "exit status ", "node.js v", "for more " };
-    const size_t length = strlen(line);
+    const char *words = line + strspn(line, "=>*-# "); /* after a bullet, such as "==> " */
     for (size_t i = 0; i < COUNT_OF(prefixes); i++) {
-        if (text_find(line, length, prefixes[i]) == 0)
+        if (text_find(words, strlen(words), prefixes[i]) == 0)
             return true;
     }
 
-    return line[0] == '(' && strchr(line, ')') == line + length - 1;
+    return line[0] == '(' && strchr(line, ')') == line + strlen(line) - 1;
 }
 
 /* Returns true if a line begins with a date, a time or a level such as

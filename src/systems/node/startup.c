@@ -147,7 +147,7 @@ static uint8_t describe_system(const struct startup *self, bool is_clock_running
         return NODE_NONE;
     }
 
-    if (!set_is_empty(self->settings.pending)) {
+    if (!set_is_empty(self->settings.pending) && !workload_has_startup_error(self->workload)) {
         text_appendf(out, "the settings of %s are missing",
                      short_names(self->settings.pending).data);
         return set_first(self->settings.pending);

@@ -20,6 +20,8 @@ TEST(without_a_stack_trace_the_reason_is_the_last_message) {
     assert_reason("run.sh: 3: serve: not found", "run.sh: 3: serve: not found");
     assert_reason("flag provided but not defined: -x\nUsage of ./node:\n  -port int\n",
                   "flag provided but not defined: -x");
+    assert_reason("unknown flag -x\n==> Usage: serve [options]\n\n  Starts it.\n",
+                  "unknown flag -x");
     assert_reason("sleep: invalid option -- 'x'\nTry 'sleep --help' for more information.\n",
                   "sleep: invalid option -- 'x'");
 }
