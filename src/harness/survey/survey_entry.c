@@ -543,7 +543,7 @@ struct entry *survey_entry_add_skipped(struct results *results, const char *name
     for (int i = 0; i < SURVEY_METRIC_COUNT; i++)
         entry->metrics[i] = SUMMARY_UNMEASURED;
     entry->is_skipped = true;
-    entry->reason = results_copy_string(results, text_temp("%s skips it", path));
+    entry->reason = results_copy_string(results, text_temp("it is skipped by %s", path));
     return entry;
 }
 

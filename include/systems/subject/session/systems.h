@@ -5,8 +5,6 @@
 
 #include <stdint.h>
 
-#include <stdint.h>
-
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
