@@ -15,7 +15,7 @@ nodes 5
 quorum majority
 hop 10ms
 
-say This is an exercise. To read its tasks: ringleader new scenario build-raft.ring
+say This is an exercise. For its tasks: ringleader new scenario build-raft.ring
 say To try your node: ringleader run --engine sim build-raft -- python3 node.py
 
 # Step 1: Votes

@@ -30,10 +30,12 @@ static int run_command(int (*command)(const struct options *), char **argv) {
     return code;
 }
 
-/* Writes a key script that draws the screen once, and stores its name in `path`. */
+/* Writes a key script that draws the pages "why" and "space-time", and stores its name in `path`.
+ */
 static void write_keys(char *path, size_t bytes) {
     FILE *file = tmpfile();
-    if (file == NULL || fputs("screen -\n", file) < 0 || fflush(file) != 0)
+    if (file == NULL || fputs("key y\nscreen -\nkey Esc t\nscreen -\n", file) < 0 ||
+        fflush(file) != 0)
         abort();
     snprintf(path, bytes, "/dev/fd/%d", fileno(file));
 }
@@ -62,9 +64,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         return 0; /* every command would reject it */
     RUN_COMMAND(cmd_explain.main, "explain", "-vv");
     RUN_COMMAND(cmd_explain.main, "explain", "--at", "86400s", "--format", "json");
-    RUN_COMMAND(cmd_dashboard.main, "--no-terminal", "--keys", keys, "--at", "86400s", "--view",
-                "why");
-    RUN_COMMAND(cmd_dashboard.main, "--no-terminal", "--keys", keys, "--at", "86400s", "--view",
-                "space");
+    RUN_COMMAND(cmd_dashboard.main, "--no-terminal", "--keys", keys, "--at", "86400s");
     return 0;
 }

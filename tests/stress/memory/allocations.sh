@@ -20,7 +20,7 @@ traces=$(realpath tests/data/traces)
 cd "$here" || exit 1
 nights
 "$program" run -q --engine sim --seed 1 --trace t.jsonl --keep kept --format json leader-dies > results 2> errors
-echo 'screen -' > screen
+printf 'key y\nscreen -\n' > screen
 head -n 60 t.jsonl > cut.jsonl
 "$program" test --only random --seeds 1..6 --shard 1/2 --set fault-time=1s --format json > sums
 "$program" test --only random --seeds 1..6 --shard 2/2 --set fault-time=1s --format json >> sums

@@ -233,7 +233,7 @@ TEST(a_bad_command_line_is_rejected_with_the_reason) {
            "run x --seed           => [...]`--seed` needs a value[...]\n"
            "run x -n               => [...]`-n` needs a value[...]\n"
            "run                    => [...]`run` needs a scenario[...]\n"
-           "list a b               => [...]`b`; usage: ringleader list[...]\n"
+           "list a b c             => [...]`c`; usage: ringleader list[...]\n"
            "test a                 => [...]`a` is not a system[...]\n"
            "run --keys k x         => [...]--keys is for [...], not for `run`[...]\n"
            "test --repeat 3        => [...]not for `test`[...]\n");
