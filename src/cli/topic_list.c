@@ -90,7 +90,7 @@ static void print_election_notes(struct manual *out) {
 
 static void add_settings(struct section *section) {
     for (enum setting i = 0; i < settings_count(); i++) {
-        if ((ALL_SETTINGS >> i & 1) != 0)
+        if ((ALL_SETTINGS >> i & 1) != 0 && setting_info_of(i)->listing.topic == section->topic)
             add_setting(section, option_of_setting(i));
     }
 
@@ -99,7 +99,7 @@ static void add_settings(struct section *section) {
         const int count = subcommand_get_options(command_set.list[command], rows);
         for (int i = 0; i < count; i++) {
             if (rows[i]->is_setting && rows[i]->type != TAKES_SETTING &&
-                is_first_use(command, rows[i]))
+                rows[i]->listing.topic == section->topic && is_first_use(command, rows[i]))
                 add_setting(section, rows[i]);
         }
     }
