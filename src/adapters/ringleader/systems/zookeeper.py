@@ -167,10 +167,14 @@ class Session:
     """A session with one server."""
 
     def __init__(self, host: str, timeout_s: float) -> None:
+        self._timeout_s = timeout_s
         self.driver = new_session([host])
         if not self.driver.start_async().wait(timeout_s):
             self.close()
             raise TimeoutError("it opens no session")
+
+    def result_of(self, request: Any) -> Any:
+        return request.get(timeout=self._timeout_s)
 
     def numbers(self) -> Iterable[int]:
         """Returns the numbers from the server's local copy."""
@@ -188,7 +192,10 @@ class Session:
 
 class LastingDriver:
     """One driver for all servers, which reconnects by itself, as in an application. Unlike a new
-    session, it remembers the latest zxid that it has seen. It is used like a Reconnector."""
+    session, it remembers the latest zxid that it has seen. It is used like a Reconnector.
+
+    Like a synchronous application, it has one request at a time. kazoo checks its connection only
+    while it has nothing to send, so more requests would keep it waiting for a dead server."""
 
     host = None  # the driver does not say which server it uses
 
@@ -196,11 +203,18 @@ class LastingDriver:
         self._timeout_s = timeout_s
         self.driver = new_session(CLIENT_HOSTS)
         self._is_connected = self.driver.start_async()
+        self._request: Any = None
 
     def __enter__(self) -> "LastingDriver":
         if not self._is_connected.wait(self._timeout_s):
             raise Refused(f"kazoo has no connection, and is in the state {self.driver.state}")
+        if self._request and not self._request.wait(self._timeout_s):
+            raise Refused(f"kazoo awaits an earlier reply, and is in the state {self.driver.state}")
         return self
+
+    def result_of(self, request: Any) -> Any:
+        self._request = request
+        return request.get(timeout=self._timeout_s)
 
     def __exit__(self, *_: object) -> None:
         return
@@ -208,19 +222,17 @@ class LastingDriver:
 
 class ZnodeClient(Client):
     def __init__(self, timeout_s: float) -> None:
-        self._timeout_s = timeout_s
         self._local = Reconnector(lambda host: Session(host, timeout_s), CLIENT_HOSTS)
         self._link = LastingDriver(timeout_s) if IS_EXTERNAL_CLIENT else self._local
 
     def write(self, number: int) -> None:
         """Creates a znode. The server forwards the write, so the leader is unknown."""
         with self._link as session:
-            request = session.driver.create_async(f"/writes/{number}", makepath=True)
-            request.get(timeout=self._timeout_s)
+            session.result_of(session.driver.create_async(f"/writes/{number}", makepath=True))
 
     def lookup(self, number: int) -> tuple[bool, str | None]:
         with self._link as session:
-            status = session.driver.exists_async(f"/writes/{number}").get(timeout=self._timeout_s)
+            status = session.result_of(session.driver.exists_async(f"/writes/{number}"))
         return status is not None, self._link.host
 
     def read(self) -> Iterable[int]:
