@@ -14,7 +14,7 @@ GENERATED = man='$(SHARE)/man/man1/ringleader.1' \
 
 # Examples and documentation, installed under the directory names they have in assets and src.
 SHARED = $(filter-out %/menu.txt,$(wildcard assets/scenarios/*.ring assets/scenarios/systems/*.ring \
-    assets/nodes/* assets/adapters/* assets/libraries/* assets/services/* assets/applications/* assets/tests/*.* assets/manual/*.md \
+    assets/nodes/* assets/adapters/consul.py assets/libraries/* assets/services/* assets/applications/* assets/tests/*.* assets/manual/*.md \
     assets/ci/*.yml $(PYTHON_FILES) src/adapters/pyproject.toml src/adapters/ringleader/py.typed \
     src/adapters/logs/*.logs))
 shared_dir = $(SHARE)/ringleader/$(patsubst assets/%,%,$(1:src/%=%))
