@@ -42,6 +42,7 @@ class Wipe:
     procedure: str | None = None
     failure: str | None = None  # a pattern for the reason, if the real system fails the row
     options: str = ""  # of ringleader, in place of those of `healthy`
+    may_split: bool = False  # a split brain depends on timing, and is not the test's concern
 
 
 @dataclass(frozen=True)
@@ -83,6 +84,7 @@ SENTINEL = Adapter(
         "redis.conf sentinel.conf",
         stored_id="self.sentinel_request(NODE, 'MYID')",
         options="--max-lost 1000000",  # the empty master may stay the master, and empty its replicas
+        may_split=True,  # if it restarts too slowly for that, it is a second master for a while
     ),
     reschedule=PASS,
 )
@@ -412,7 +414,9 @@ def test_a_wiped_node_is_empty_and_rejoins_or_is_reported(cli, system):
         assert re.search(wipe.failure, row["reason"])
     else:
         recovery = row["phases"]["recovery"]
-        assert row["exit"] == PASS, row["reason"]
+        if row["exit"] != PASS:
+            assert wipe.may_split and row["failure_kinds"] == ["split-brain"], row["reason"]
+        assert row.phases()["recovery"] == "passed"
         assert recovery["members"][node]["check"] == TABLE[system].comparison
         assert recovery.get("procedure", {}).get("action") == wipe.procedure
 
