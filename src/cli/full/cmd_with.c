@@ -179,8 +179,7 @@ static void save(const struct cluster_process *self, struct reporter *reporter,
     const bool has_not_formed = run->result.cause == CAUSE_NOT_STARTED &&
                                 run->result.err == ERR_NONE; /* an error has been printed */
     const bool is_wanted = has_not_formed || has_failed(&self->command) ||
-                           (run != NULL && save_is_failed_start(run)) ||
-                           options_has(self->options, "keep") ||
+                           save_is_failed_start(run) || options_has(self->options, "keep") ||
                            options_has(self->options, "report");
     if (!is_wanted) {
         results_free(&reporter->results);
