@@ -10,7 +10,6 @@
 #include "cli/subcommands.h"
 #include "core/base/error.h"
 #include "core/base/macros.h"
-#include "runtime/threads/memory.h"
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
@@ -18,6 +17,7 @@
 #include "runtime/io/print.h"
 #include "runtime/session/catalog.h"
 #include "runtime/session/diagnostics.h"
+#include "runtime/threads/memory.h"
 #include "systems/subject/session/systems.h"
 #include "systems/adapters.h"
 

@@ -4,12 +4,12 @@
 #include <stdlib.h>
 
 #include "core/base/macros.h"
-#include "runtime/threads/memory.h"
 #include "core/base/text.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/manual.h"
 #include "runtime/io/print.h"
 #include "runtime/session/programs.h"
+#include "runtime/threads/memory.h"
 #include "systems/subject/session/adapter_file.h"
 #include "systems/subject/session/text_cache.h"
 #include "systems/subject/trace/operator_action.h"
@@ -32,8 +32,7 @@ static const struct reference_row verbs[] = {
       .help = "Prints `ROLE [TERM [LEADER]] [position=N] [voters=A,B,C]`, once or in a loop. It is "
               "called again when it exits. ROLE is leader, follower, candidate or a word of yours; "
               "`starting[: REASON]` delays the faults, and `exited status=N REASON` means that the "
-              "server "
-              "has ended. The position, such as a log index, gives the replication lag." },
+              "server has ended. The position, such as a log index, gives the replication lag." },
     { "write", .help = "Reads numbers from stdin, stores each, and replies with one line: `yes "
                        "[NODE]` if it was acknowledged, `no [ERROR]` if it certainly had no "
                        "effect, or `unknown [ERROR]`. Only a `yes` can count as lost." },
