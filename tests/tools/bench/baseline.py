@@ -44,7 +44,7 @@ class Survey:
             command = [program, "survey", "-q", "--trace", "%.jsonl", *words]
             with subprocess.Popen(command, cwd=directory, stdout=subprocess.PIPE, text=True) as process:
                 rows = filter(None, map(ROW.match, process.stdout))
-                self.rows = {row[1]: time.monotonic() - began_s for row in rows}
+                self.rows = {row[1]: time.monotonic() - began_s for row in rows if row[2] != "SKIP"}
             self.total_s = time.monotonic() - began_s
             traces = (path.read_text() for path in Path(directory).glob("*.jsonl"))
             times_us = (int(time_us) for trace in traces for time_us in re.findall(r'"t_us":(\d+)', trace))
@@ -53,6 +53,7 @@ class Survey:
         if process.returncode not in (0, 1, 3) or not self.rows:
             raise SystemExit(f"{program} survey {' '.join(words)}: exit {process.returncode}")
         self.first_s = min(self.rows.values())
+        self.faults = {re.sub(r"-\d+$", "", name) for name in self.rows}  # link-cut-2 is a row of link-cut
 
 
 def report_time(what, old_s, new_s):
@@ -60,13 +61,15 @@ def report_time(what, old_s, new_s):
 
 
 def redis(baseline):
-    old, new = Survey(baseline, "redis"), Survey(CURRENT, "redis")
-    if missing := old.rows.keys() - new.rows.keys():
+    """Compares the faults that the baseline has, since later ones would add to the time."""
+    old = Survey(baseline, "redis")
+    new = Survey(CURRENT, "redis", "--only", ",".join(sorted(old.faults)))
+    if missing := old.faults - new.faults:
         raise SystemExit(f"survey redis lacks the rows {' '.join(sorted(missing))}")
 
     report_time("`survey redis`, first row", old.first_s, new.first_s)
-    report_time(f"`survey redis`, all {len(new.rows)} rows ({len(old.rows)} before)", old.total_s, new.total_s)
-    print(f"`survey redis`, all rows | {new.total_s / new.slowest_s:.2f} times its slowest row"
+    report_time(f"`survey redis`, the same faults: {len(new.rows)} rows ({len(old.rows)} before)", old.total_s, new.total_s)
+    print(f"`survey redis`, the same faults | {new.total_s / new.slowest_s:.2f} times its slowest row"
           f" | that row took {new.slowest_s:.1f} s", flush=True)
 
 
