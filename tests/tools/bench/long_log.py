@@ -67,7 +67,7 @@ def is_quiet(line):
     shape = re.sub(r"[\da-f]*\d[\da-f]*", "0", line)
     if shape not in answers:
         command = [PROGRAM, "explain", "--line=" + line.rstrip()]
-        answers[shape] = b"No rule fits" in subprocess.run(command, capture_output=True).stdout
+        answers[shape] = b"No rule matches" in subprocess.run(command, capture_output=True).stdout
     return answers[shape]
 
 
