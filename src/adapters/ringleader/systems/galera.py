@@ -66,6 +66,7 @@ STATUS = "show global status like 'wsrep%'"
 SAVED_STATE = DATA / "grastate.dat"
 SST_IN_PROGRESS = Marker("sst_in_progress", DATA)  # set by the state transfer script
 NEW_CLUSTER = Marker("new-cluster", RUN_DIR)  # for the next start of the server
+FORCED = Marker("forced-bootstrap", RUN_DIR)  # that start first sets safe_to_bootstrap
 ARBITER_SYNCED = Marker("arbiter-synced", RUN_DIR)
 
 
@@ -294,6 +295,10 @@ class Galera(MysqlCluster):
 
         if NEW_CLUSTER:
             NEW_CLUSTER.clear()
+            if FORCED:  # only now, because a starting server writes back the value that it read
+                FORCED.clear()
+                saved = SAVED_STATE.read_text().replace("bootstrap: 0", "bootstrap: 1")
+                write_lines(SAVED_STATE, saved.splitlines())
             command.append("--wsrep-new-cluster")
         return command
 
@@ -388,7 +393,7 @@ class Galera(MysqlCluster):
             if status["wsrep_cluster_status"] == "Primary":
                 raise Refused(f"{NODE} is in a Primary component already")
             admin_query(f"set global {OPTIONS} = 'pc.bootstrap=yes'")
-        elif "safe_to_bootstrap: 1" not in (attempt(SAVED_STATE.read_text) or ""):
+        elif not FORCED and "safe_to_bootstrap: 1" not in (attempt(SAVED_STATE.read_text) or ""):
             raise Refused(f"grastate.dat on {NODE} does not say safe_to_bootstrap: 1")
         else:
             NEW_CLUSTER.set()
@@ -403,9 +408,11 @@ class Galera(MysqlCluster):
     def force_bootstrap(self) -> str:
         """Sets safe_to_bootstrap in grastate.dat, and then runs `bootstrap`."""
         if SAVED_STATE.exists() and not attempt(status_of, NODE):
-            saved = SAVED_STATE.read_text().replace("bootstrap: 0", "bootstrap: 1")
-            write_lines(SAVED_STATE, saved.splitlines())
-        return self.bootstrap()
+            FORCED.set()
+        try:
+            return self.bootstrap()
+        finally:
+            FORCED.clear()
 
     @action
     def rejoin(self) -> str:
