@@ -72,9 +72,9 @@ package main
 import ("fmt"; "net"; "os")
 
 func main() {
-    if addresses, err := net.LookupHost(os.Getenv("NAME")); err == nil {
+    if addresses, err := net.LookupHost(os.Getenv("NAME")); len(addresses) > 0 {
         fmt.Println(addresses[0])
-    } else if err.(*net.DNSError).IsNotFound {
+    } else if err == nil || err.(*net.DNSError).IsNotFound { // Go 1.19 reports no error
         fmt.Println("unknown")
     }
 }
