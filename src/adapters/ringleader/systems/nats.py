@@ -334,11 +334,15 @@ class Nats(System):
 
     def read_local(self) -> Iterable[int]:
         """A consumer reads the replica of the server that runs it. NATS picks that server at
-        random, so consumers are created until one is placed here."""
+        random, so consumers are created until one is placed here. While a server is down, some of
+        these requests get no reply."""
         request = {"stream_name": STREAM, "config": CONSUMER}
-        with closing(Session(NODE, self.logins.client, timeout_s=3)) as session:
-            for _ in range(PLACEMENTS_MAX):
-                consumer = session.request(f"$JS.API.CONSUMER.CREATE.{STREAM}", request)
+        for _ in range(PLACEMENTS_MAX):
+            with closing(Session(NODE, self.logins.client, timeout_s=3)) as session:
+                try:
+                    consumer = session.request(f"$JS.API.CONSUMER.CREATE.{STREAM}", request)
+                except TimeoutError:
+                    continue
                 name, count = consumer["name"], consumer["num_pending"]
                 is_here = consumer.get("cluster", {}).get("leader") == NODE
                 messages = session.pull(name, count) if is_here and count else []
