@@ -230,6 +230,8 @@ def test_the_server_notices_network_and_disk_faults(cli):
         +0s revive B
         +0s expect role B follower within 60s
         +0s unplug C
+        # Without this wait, the failover below can end before a Sentinel has missed C.
+        +0s expect log A "+sdown slave 10.77.0.3" within 60s
         +0s disk A full
         +0s expect role A refusing within 60s
         +0s expect leader B within 60s
@@ -245,7 +247,6 @@ def test_the_server_notices_network_and_disk_faults(cli):
     assert full
     assert len(re.findall("Connection with replica .* lost", before_full)) >= 2
     assert len(re.findall("Creating AOF base file.*on server start", run.log("B"))) == 2
-    assert "+sdown slave 10.77.0.3" in run.log("B.sentinel")
     assert impacts == {"calls-failed", "carriers-lost", "connections-reset", "packets-dropped"}
 
 
