@@ -71,6 +71,7 @@ endef
 $(foreach f,unit/* tty stress/fuzz stress/chaos oracles/model_checker tools/bench,$(eval $(call dir_rule,$(f))))
 # These tests intercept the wrapped calls to inject failures.
 $(BUILD)/tests/unit/runtime/session_trace_source: TEST_LDFLAGS = -Wl,--wrap=state_apply_event
+$(BUILD)/tests/unit/runtime/program_realtime_starved: TEST_LDFLAGS = -Wl,--wrap=process_is_busy
 $(BUILD)/tests/unit/runtime/threads_fail: TEST_LDFLAGS = -Wl,--wrap=pthread_create
 # these search millions of states
 $(BUILD)/tests/oracles/model_checker/%.o: TEST_CFLAGS += -O2

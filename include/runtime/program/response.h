@@ -23,7 +23,7 @@ enum response_status {
     RESPONSE_LINE_DROPPED, /* complete, except for an overlong line */
     RESPONSE_EXTRA_OUTPUT, /* output after the `state`; detected by the caller */
     RESPONSE_TIMED_OUT,
-    RESPONSE_CPU_STARVED,  /* virtual time only: the machine was too busy to run the program */
+    RESPONSE_CPU_STARVED,  /* the machine was too busy to run the program */
     RESPONSE_NO_INIT_OK,   /* real time only */
     RESPONSE_STDIN_UNREAD, /* no response was due, but the program does not read its stdin */
     RESPONSE_EXITED,
@@ -64,15 +64,3 @@ size_t response_first_difference(const struct response *self, const struct respo
 
 /* Frees the lines and leaves *self empty. */
 void response_free(struct response *self);
-
-/* Tracks a period in which a program produces no output. */
-struct silence {
-    int64_t from_ns;                   /* sys_now_ns() when the silence began; 0: not silent */
-    int64_t first_cpu_ns, last_cpu_ns; /* CPU time at the first and the latest check */
-};
-
-/* Returns true if a program that runs in real time has been silent for too long.  For an idle
- * program, the limit is `timeout_ns`.  An active program may be slowed by a busy machine, so its
- * limit is several times longer, unless it has already used timeout_ns / 2 of CPU time.  Call about
- * once a second. */
-bool silence_check_timeout(struct silence *self, const struct process *process, int64_t timeout_ns);

@@ -24,6 +24,7 @@
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "runtime/program/response.h"
+#include "runtime/program/response_timer.h"
 #include "runtime/program/startup_check.h"
 #include "runtime/program/host.h"
 #include "runtime/program/launcher.h"
@@ -38,7 +39,7 @@
 #define STDIN_TIMEOUT_NS (5 * NS_PER_S) /* same as the timeout of Maelstrom's clients */
 #define EXIT_TIMEOUT_NS NS_PER_S        /* after stdin is closed */
 #define TICK_NS (100 * NS_PER_MS)       /* well below CLUSTER_CLOCK_GAP_NS */
-#define SILENCE_CHECK_NS (500 * NS_PER_MS)
+#define TIMEOUT_CHECK_NS (500 * NS_PER_MS)
 #define REFILL_NS (10 * NS_PER_MS)
 #define FIRST_WAKE_NS (200 * NS_PER_MS) /* time after init_ok in which to request a first wake */
 #define SPEED_NOTE_NS (2 * NS_PER_S)    /* delay before noting that the speed has no effect */
@@ -54,9 +55,10 @@ enum {
 struct realtime_node {
     bool ready;                  /* has responded to `init` */
     int64_t ready_ns;            /* real time of that response */
-    struct silence startup;      /* until that response */
     enum response_status status; /* unless RESPONSE_COMPLETE, the program has failed */
-    struct silence silence;
+    bool was_overdue;            /* something has been due from it since the last check */
+    struct response_timer timer; /* runs from the second such check on */
+    enum response_status expiry; /* result of the timer's last check */
     uint64_t consumed_bytes;     /* bytes read from stdin, as of the last check */
     struct response early_lines; /* lines written before cluster time started */
     size_t early_offset;         /* offset of the next early line */
@@ -124,56 +126,81 @@ static bool may_read(const struct realtime *self, uint8_t id) {
            self->node[id].credit > 0;
 }
 
-/* Marks a program as failed if it takes too long to respond to `init`.  The wait restarts while the
- * process is stopped.  During startup, also notifies the user after RESPONSE_TIMEOUT_NS. */
-static void check_init(struct realtime *self, uint8_t id, int64_t now_ns) {
-    struct realtime_node *node = &self->node[id];
-    const struct process *process = &self->host.node[id].process;
-    /* Before the start no node is alive yet, but all must respond. */
-    if (has_failed(node) || (self->started && !self->base.network->node[id].alive))
-        return;
-    if (process->is_stopped)
-        node->startup = (struct silence){ .from_ns = now_ns };
-    /* Nearly all programs respond sooner, and silence_check_timeout() reads all of /proc. */
-    if (now_ns - node->startup.from_ns < RESPONSE_TIMEOUT_NS)
-        return;
-
-    if (!self->started && node->early_lines.line_count == 0)
-        response_notify_slow_init(self->host.launcher);
-    if (silence_check_timeout(&node->startup, process, RESPONSE_INIT_TIMEOUT_NS))
-        node->status = RESPONSE_NO_INIT_OK;
+static int64_t timeout_ns_of(enum response_status failure) {
+    if (failure == RESPONSE_NO_INIT_OK)
+        return RESPONSE_INIT_TIMEOUT_NS;
+    return failure == RESPONSE_STDIN_UNREAD ? STDIN_TIMEOUT_NS : RESPONSE_TIMEOUT_NS;
 }
 
-/* Marks a program as failed if it is silent for too long.  A program that requests wakes must
- * respond to each line with a `state`.  Others, such as those written for Maelstrom, must at least
- * read their stdin.  Time during which the host blocks the program does not count. */
-static void check_silence(struct realtime *self, uint8_t id) {
-    struct realtime_node *node = &self->node[id];
-    const struct host_node *program = &self->host.node[id];
-    const uint64_t before = node->consumed_bytes;
+static void cancel_timeout(struct realtime_node *node) {
+    node->was_overdue = false;
+    response_timer_stop(&node->timer);
+}
+
+/* Returns the number of bytes in a program's stdin that it has not read. */
+static int unread_input_bytes(const struct process *process) {
     int unread = 0;
-    /* FIONREAD gives the number of unread bytes in the pipe. */
-    if (program->process.stdin_fd < 0 || ioctl(program->process.stdin_fd, FIONREAD, &unread) != 0)
-        unread = 0;
+    return process->stdin_fd >= 0 && ioctl(process->stdin_fd, FIONREAD, &unread) == 0 ? unread : 0;
+}
 
-    node->consumed_bytes = program->process.written_bytes - (uint64_t)unread;
-    /* A `state` is required if the program requests wakes or has closed its stdout.  Any other
-     * program is overdue only if it has pending input and has read none since the last check. */
-    const bool is_overdue = program->uses_wake || program->process.stdout_fd < 0
-                                ? program->is_response_due
-                                : unread > 0 && node->consumed_bytes == before;
+static bool has_unread_output(const struct process *process) {
+    struct pollfd fd = { .fd = process->stdout_fd, .events = POLLIN };
+    (void)sys_poll(&fd, 1, 0);
+    return (fd.revents & POLLIN) != 0;
+}
 
-    struct pollfd fd = { .fd = program->process.stdout_fd, .events = POLLIN };
-    (void)sys_poll(&fd, 1, 0); /* there may be unread output */
-    if (!is_overdue || has_failed(node) || program->process.is_stopped || !may_read(self, id) ||
-        (fd.revents & POLLIN) != 0) {
-        node->silence.from_ns = 0;
-    } else if (node->silence.from_ns == 0) {
-        node->silence = (struct silence){ .from_ns = sys_now_ns() };
-    } else if (silence_check_timeout(&node->silence, &program->process,
-                                     program->uses_wake ? RESPONSE_TIMEOUT_NS : STDIN_TIMEOUT_NS)) {
-        node->status = program->uses_wake ? RESPONSE_TIMED_OUT : RESPONSE_STDIN_UNREAD;
+/* Returns the failure that a program is heading for if it stays as it is, or RESPONSE_COMPLETE.
+ *
+ * Every program must respond to `init`.  One that requests wakes must then respond to each line
+ * with a `state`.  Others, such as those written for Maelstrom, must at least read their stdin;
+ * `is_input_stuck` says that they have not.  Nothing is due while the host blocks the program. */
+static enum response_status pending_failure(const struct realtime *self, uint8_t id,
+                                            bool is_input_stuck) {
+    const struct realtime_node *node = &self->node[id];
+    const struct host_node *program = &self->host.node[id];
+    if (has_failed(node) || program->process.is_stopped)
+        return RESPONSE_COMPLETE;
+    /* Before the start no node is alive yet, but all must respond. */
+    if (self->started ? !may_read(self, id) : node->ready)
+        return RESPONSE_COMPLETE;
+    if (!node->ready)
+        return RESPONSE_NO_INIT_OK;
+
+    /* A `state` is also required if the program has closed its stdout. */
+    const bool needs_state = program->uses_wake || program->process.stdout_fd < 0;
+    if (!(needs_state ? program->is_response_due : is_input_stuck) ||
+        has_unread_output(&program->process))
+        return RESPONSE_COMPLETE;
+    return program->uses_wake ? RESPONSE_TIMED_OUT : RESPONSE_STDIN_UNREAD;
+}
+
+/* Starts or cancels a program's timer, or acts on node->expiry.  The program's output must have
+ * been read since that was set.  Ends the run if the machine was too busy for the program. */
+static void check_timeout(struct realtime *self, uint8_t id) {
+    struct realtime_node *node = &self->node[id];
+    const struct process *process = &self->host.node[id].process;
+    const int unread = unread_input_bytes(process);
+    const uint64_t consumed = process->written_bytes - (uint64_t)unread;
+    const enum response_status failure =
+        pending_failure(self, id, unread > 0 && consumed == node->consumed_bytes);
+    node->consumed_bytes = consumed;
+
+    if (failure == RESPONSE_COMPLETE) {
+        cancel_timeout(node);
+    } else if (!node->was_overdue) {
+        node->was_overdue = true; /* nearly all programs respond before the next check */
+    } else if (node->timer.timeout_ns == 0) {
+        response_timer_start(&node->timer, process, timeout_ns_of(failure), TIMEOUT_CHECK_NS);
+    } else if (node->expiry == RESPONSE_TIMED_OUT) {
+        node->status = failure;
+    } else if (node->expiry == RESPONSE_CPU_STARVED && self->base.failure == ERR_NONE) {
+        self->base.failure = response_starved_error(header_node_name(&self->host.header, id).data,
+                                                    &self->base.failure_info);
     }
+
+    if (!self->started && node->early_lines.line_count == 0 &&
+        node->timer.used_ns >= RESPONSE_TIMEOUT_NS)
+        response_notify_slow_init(self->host.launcher);
 }
 
 /* Returns true, and ends the run, if a program that failed or exited had never started
@@ -198,9 +225,7 @@ static bool check_failed_start(struct realtime *self, uint8_t id) {
 
 static void end_incarnation(struct realtime *self, uint8_t id) {
     const enum response_status end = self->node[id].status;
-    const int64_t response_ns =
-        end == RESPONSE_NO_INIT_OK ? RESPONSE_INIT_TIMEOUT_NS : RESPONSE_TIMEOUT_NS;
-    const int64_t timeout_ns = end == RESPONSE_STDIN_UNREAD ? STDIN_TIMEOUT_NS : response_ns;
+    const int64_t timeout_ns = timeout_ns_of(end);
     struct host *host = &self->host;
     if ((end == RESPONSE_COMPLETE || end == RESPONSE_EXITED) && host->node[id].process.pid == 0) {
         host_handle_exit(host, id, NULL);
@@ -290,7 +315,6 @@ static bool read_next_line(struct realtime *self, uint8_t id) {
         break;
     case PROCESS_LINE:
         node->credit--;
-        node->silence.from_ns = 0;
         /* A lease counts from request_local_us.  A program with its own clock may write unprompted,
          * so use the current time. */
         if (!program->uses_wake)
@@ -299,6 +323,8 @@ static bool read_next_line(struct realtime *self, uint8_t id) {
             node->ready = true;
             node->ready_ns = sys_now_ns();
         }
+        if (node->ready && node->was_overdue)
+            cancel_timeout(node);
         /* Only programs that request wakes must terminate their responses, so only their lines are
          * counted. */
         node->response_line_count =
@@ -364,8 +390,8 @@ static int64_t plan_wait(struct realtime *self, struct task *task) {
     return wait_ns;
 }
 
-/* Runs one round of the housekeeper: renews credit, checks timeouts, delivers messages and wakes,
- * and reads the programs' lines.  Returns the time until the next round, in nanoseconds. */
+/* Runs one round of the housekeeper: renews credit, delivers messages and wakes, reads the
+ * programs' lines, and checks timeouts.  Returns the time until the next round, in nanoseconds. */
 static int64_t housekeeping_step(struct task *task) {
     struct realtime *self = (struct realtime *)task->cluster;
     struct cluster *base = &self->base;
@@ -374,7 +400,7 @@ static int64_t housekeeping_step(struct task *task) {
     const bool refills = now_ns - self->refilled_ns >= REFILL_NS &&
                          !(base->has_started && base->clock.paused) &&
                          buffer_bytes(&base->queue) <= QUEUE_LAG_MAX * sizeof(struct event);
-    const bool checks = now_ns - self->checked_ns >= SILENCE_CHECK_NS;
+    const bool checks = now_ns - self->checked_ns >= TIMEOUT_CHECK_NS;
     struct node_set own_clock_nodes = SET_EMPTY;
     if (refills)
         self->refilled_ns = now_ns;
@@ -384,13 +410,11 @@ static int64_t housekeeping_step(struct task *task) {
     for (uint8_t id = 0; id < base->network->config.node_count; id++) {
         if (refills)
             refill_credit(self, id);
+        if (checks)
+            self->node[id].expiry = response_timer_check(&self->node[id].timer);
         if (!self->started)
             read_early(self, id);
 
-        if (checks && !self->node[id].ready)
-            check_init(self, id, now_ns);
-        else if (checks && self->started)
-            check_silence(self, id);
         /* Include only nodes that have had their own clock for SPEED_NOTE_NS. */
         if (has_own_clock(self, id, now_ns - SPEED_NOTE_NS))
             own_clock_nodes = set_with(own_clock_nodes, id);
@@ -400,10 +424,12 @@ static int64_t housekeeping_step(struct task *task) {
     while (base->has_started && base->step_events < CLUSTER_STEP_EVENTS &&
            sim_step(&self->host.sim, base->network->now_us, &base->sink))
         continue;
-    /* Before the start, wake the cluster's owner, which then calls begin(). */
     if (self->started)
         read_available_lines(self);
-    else if (all_ready(self))
+    for (uint8_t id = 0; id < base->network->config.node_count && checks; id++)
+        check_timeout(self, id);
+    /* Before the start, wake the cluster's owner, which then calls begin(). */
+    if (!self->started && all_ready(self))
         cluster_wake_owner(base);
 
     /* The user has changed the speed, which programs with their own clocks do not notice. */
@@ -418,9 +444,14 @@ static int64_t housekeeping_step(struct task *task) {
 
 /* ---- incarnations ---- */
 
+static void clear_node(struct realtime_node *node) {
+    response_free(&node->early_lines);
+    response_timer_stop(&node->timer);
+    *node = (struct realtime_node){};
+}
+
 static enum err init_program(struct realtime *self, uint8_t id, struct err_info *info) {
-    response_free(&self->node[id].early_lines);
-    self->node[id] = (struct realtime_node){ .startup.from_ns = sys_now_ns() };
+    clear_node(&self->node[id]);
     return host_init_node(&self->host, id, info);
 }
 
@@ -521,7 +552,7 @@ static void close_programs(struct network *network) {
     struct realtime *self = realtime_of(network);
     host_close(&self->host, EXIT_TIMEOUT_NS);
     for (uint8_t id = 0; id < NODES_MAX; id++)
-        response_free(&self->node[id].early_lines);
+        clear_node(&self->node[id]);
 }
 
 enum err realtime_open(const struct trace_header *header, const char *command,

@@ -1,5 +1,5 @@
 /* Reads a program's responses.  Timeouts exclude the time spent waiting for a CPU
- * (program_clock.h), so that machine load cannot change a run. */
+ * (response_timer.h), so that machine load cannot change a run. */
 #include "runtime/program/response.h"
 
 #include <poll.h>
@@ -13,15 +13,14 @@
 #include "core/trace/header.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/node_protocol.h"
-#include "runtime/program/program_clock.h"
 #include "runtime/program/process.h"
+#include "runtime/program/response_timer.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
 
 #define POLL_INTERVAL_NS (100 * NS_PER_MS)    /* between checks of the timeout and of stderr */
 #define EXIT_POLL_INTERVAL_NS (2 * NS_PER_MS) /* between checks for exit, once stdout is closed */
-enum { BUSY_FACTOR = 6 };
 
 enum response_status response_add_line(struct response *self, const char *line, size_t length) {
     if (self->line_count == PROGRAM_LINES_MAX || self->lines.end + length > RESPONSE_BYTES_MAX)
@@ -55,19 +54,6 @@ size_t response_first_difference(const struct response *self, const struct respo
 void response_free(struct response *self) {
     free(self->lines.data);
     *self = (struct response){ .line_count = 0 };
-}
-
-bool silence_check_timeout(struct silence *self, const struct process *process,
-                           int64_t timeout_ns) {
-    const int64_t before_ns = self->last_cpu_ns, waited_ns = sys_now_ns() - self->from_ns;
-    const bool is_running = process_is_busy(process, &self->last_cpu_ns);
-    if (self->first_cpu_ns == 0)
-        self->first_cpu_ns = self->last_cpu_ns;
-    /* Active means running now, or having used CPU time since the previous call. */
-    const bool is_active = is_running || (before_ns > 0 && self->last_cpu_ns > before_ns);
-    const bool has_time = waited_ns < BUSY_FACTOR * timeout_ns &&
-                          self->last_cpu_ns - self->first_cpu_ns < timeout_ns / 2;
-    return waited_ns >= timeout_ns && !(is_active && has_time);
 }
 
 void response_notify_slow_init(struct launcher *launcher) {
@@ -131,60 +117,40 @@ static enum response_status read_lines(struct response *self, struct process *pr
 
 /* State of a wait that has outlasted the first poll interval. */
 struct slow_wait {
-    int64_t timeout_ns;
-    int64_t from_ns;  /* real time */
-    int64_t spent_ns; /* part of the timeout used before `clock` started */
-    struct program_clock clock;
+    struct response_timer timer;
     struct wait_handle waiting;
 };
 
-/* Returns the real-time limit of a wait, which applies however little CPU time the program got. */
-static int64_t longest_wait_ns(const struct process *process, int64_t timeout_ns) {
-    const int64_t max_ns = process->launcher->response_wait_max_ns;
-    return max_ns > 0 ? max_ns : RESPONSE_REAL_TIME_FACTOR * timeout_ns;
-}
-
 static void restart_timeout(struct slow_wait *self, const struct process *process,
                             int64_t timeout_ns, int64_t spent_ns) {
-    self->timeout_ns = timeout_ns;
-    self->spent_ns = spent_ns;
-    self->from_ns = sys_real_ns() - spent_ns;
-    program_clock_restart(&self->clock, process);
+    response_timer_start(&self->timer, process, timeout_ns, spent_ns);
 
     waiting_end(&self->waiting);
     self->waiting =
         waiting_begin(timeout_ns > RESPONSE_TIMEOUT_NS ? "a program to respond to \"init\""
                                                        : "a program to respond",
-                      longest_wait_ns(process, timeout_ns) / 1000);
+                      self->timer.limit_ns / 1000);
 }
 
 /* Continues reading a response, checking the timeout after each poll interval. */
 static enum response_status read_slow_response(struct response *self, struct process *process,
                                                struct slow_wait *wait, int *skipped) {
+    struct response_timer *timer = &wait->timer;
     for (;;) {
-        if (self->line_count > 0 && wait->timeout_ns > RESPONSE_TIMEOUT_NS) /* it has started up */
+        if (self->line_count > 0 && timer->timeout_ns > RESPONSE_TIMEOUT_NS) /* it has started up */
             restart_timeout(wait, process, RESPONSE_TIMEOUT_NS, 0);
 
-        const int64_t real_ns = sys_real_ns() - wait->from_ns;
-        const int64_t left_ns =
-            wait->timeout_ns - wait->spent_ns - program_clock_read_ns(&wait->clock);
-        const bool is_expired =
-            left_ns <= 0 || real_ns >= longest_wait_ns(process, wait->timeout_ns);
-        if (wait->timeout_ns > RESPONSE_TIMEOUT_NS &&
-            wait->timeout_ns - left_ns >= RESPONSE_TIMEOUT_NS)
+        const enum response_status expiry = response_timer_check(timer);
+        const bool is_expired = expiry != RESPONSE_COMPLETE;
+        if (timer->timeout_ns > RESPONSE_TIMEOUT_NS && timer->used_ns >= RESPONSE_TIMEOUT_NS)
             response_notify_slow_init(process->launcher);
 
-        /* Read even after the timeout: the response may have arrived while this thread waited for a
-         * CPU. */
         const enum response_status status =
             read_lines(self, process, is_expired ? 0 : POLL_INTERVAL_NS, skipped);
         if (status != RESPONSE_TIMED_OUT || response_is_cancelled(process))
             return status;
-        if (!is_expired)
-            continue;
-
-        return left_ns <= 0 || process->launcher->assumes_quiet_machine ? RESPONSE_TIMED_OUT
-                                                                        : RESPONSE_CPU_STARVED;
+        if (is_expired)
+            return expiry;
     }
 }
 
@@ -198,11 +164,11 @@ enum response_status response_read(struct response *self, struct process *proces
     if (status != RESPONSE_TIMED_OUT || response_is_cancelled(process))
         return status;
 
-    struct slow_wait wait = { .timeout_ns = 0 };
+    struct slow_wait wait = {};
     restart_timeout(&wait, process, timeout_ns, POLL_INTERVAL_NS);
     status = read_slow_response(self, process, &wait, &skipped);
     waiting_end(&wait.waiting);
-    program_clock_close(&wait.clock);
+    response_timer_stop(&wait.timer);
     return status;
 }
 

@@ -13,6 +13,7 @@
 #include "core/trace/header.h"
 #include "runtime/program/host.h"
 #include "runtime/program/realtime.h"
+#include "runtime/program/response.h"
 #include "runtime/threads/cluster.h"
 #include "runtime/threads/sys.h"
 
@@ -148,34 +149,9 @@ static void count_hint(void) {
 TEST(a_node_that_does_not_flush_gets_a_hint) {
     start_a("cat > /dev/null; ready");
     launcher.on_slow_init = count_hint;
-    clock_advance(10 * US_PER_S);
     assert_rejected_with("the program did not respond to \"init\" with \"init_ok\"");
     EXPECT_TEXT(cluster->network->info.details, "\n[...]flush stdout[...]\n[...]--works[...]");
     assert_int_equal(hints, 1);
-}
-
-/* Starts A with a child that is always runnable, as a starved program is, followed by `then`.
- * Returns once that child exists. */
-static void start_runnable_a(const char *then) {
-    start_a(text_temp("(while :; do :; done) & echo runnable >&2; %s", then));
-    for (bool is_runnable = false; !is_runnable; sleep_ms(1)) {
-        struct text last = text_local(100), path = text_local(300);
-        cluster->network->kind->last_stderr(cluster->network, A, &last, &path);
-        is_runnable = text_equal(last.data, "runnable");
-    }
-}
-
-TEST(a_program_that_is_still_runnable_gets_more_time_for_init) {
-    start_runnable_a("sleep 1.5; ready; kill $!; listen");
-    clock_advance(10 * US_PER_S);
-    wait_for("A start");
-    assert_int_equal(TOTAL(EVENT_ERROR), 0);
-}
-
-TEST(a_runnable_program_must_still_answer_init_eventually) {
-    start_runnable_a("listen");
-    clock_advance(60 * US_PER_S);
-    assert_rejected_with("the program did not respond to \"init\" with \"init_ok\"[...]");
 }
 
 TEST(init_must_be_answered_after_a_restart_too) {
@@ -183,10 +159,21 @@ TEST(init_must_be_answered_after_a_restart_too) {
     wait_for("C start");
     submit("kill A");
     submit("revive A");
-    run_for(100 * US_PER_MS);
-    clock_advance(10 * US_PER_S);
     a_fails_with("A did not respond to \"init\" with \"init_ok\" within 10 s");
     wait_for("A stop");
+}
+
+TEST(a_node_revived_during_a_pause_is_not_blamed_for_the_pause) {
+    start_a("ready; listen");
+    wait_for("C start");
+    cluster_pause(cluster, true);
+    submit("kill A");
+    submit("revive A");
+    sleep_ms(RESPONSE_INIT_TIMEOUT_NS / NS_PER_MS + 2000);
+    cluster_pause(cluster, false);
+    run_for(US_PER_S);
+    assert_int_equal(counts[EVENT_START][A], 2);
+    assert_int_equal(TOTAL(EVENT_ERROR), 0);
 }
 
 TEST(a_node_killed_mid_answer_has_sent_one_line_of_it) {

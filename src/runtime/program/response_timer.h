@@ -1,0 +1,33 @@
+/* The timeout for a program's response, in virtual and in real time.  It runs on a program_clock,
+ * so a busy machine cannot make it expire. */
+#pragma once
+
+#include <stdint.h>
+
+#include "runtime/program/process.h"
+#include "runtime/program/program_clock.h"
+#include "runtime/program/response.h"
+
+struct response_timer {
+    int64_t timeout_ns; /* 0: stopped */
+    int64_t spent_ns;   /* part of the timeout used before `clock` started */
+    int64_t used_ns;    /* part of the timeout used as of the last check */
+    int64_t limit_ns;   /* real time allowed, however little CPU time the program gets */
+    struct program_clock clock;
+};
+
+/* Starts the timer for a running program, with `spent_ns` of the timeout already used.  Borrows
+ * `process`.  *self may be zeroed or running.  This reads all of /proc, so callers first give the
+ * program a moment to respond. */
+void response_timer_start(struct response_timer *self, const struct process *process,
+                          int64_t timeout_ns, int64_t spent_ns);
+
+/* Returns RESPONSE_TIMED_OUT or RESPONSE_CPU_STARVED (see response_read()) if the timer has
+ * expired, and RESPONSE_COMPLETE if it has not or is stopped.  Call at least twice a second.
+ *
+ * On a busy machine this call takes long, and the program may respond meanwhile.  So read its
+ * output once more before acting on the result. */
+enum response_status response_timer_check(struct response_timer *self);
+
+/* Leaves *self zeroed.  No-op if it is zeroed already. */
+void response_timer_stop(struct response_timer *self);
