@@ -272,10 +272,11 @@ class Terminal:
 
 
 def test_ctrl_c_and_a_debugger_work_and_spare_the_cluster(cli, sockets):
+    # The sleeps are short because Python handles a signal that arrives just before one only after it.
     cli.write(
         "test.py",
         "import os, time\n"
-        "try:\n    print('waiting', flush=True); time.sleep(7000)\n"
+        "try:\n    print('waiting', flush=True)\n    while True: time.sleep(0.1)\n"
         "except KeyboardInterrupt:\n    breakpoint()\n"
         "time.sleep(7000)\n",
     )
