@@ -39,9 +39,13 @@ def pytest_terminal_summary(terminalreporter, config):
         return
 
     lines = {}  # an error in a test's teardown replaces its earlier result
-    for outcome in "passed", "skipped", "failed", "error":
+    for outcome in "passed", "skipped", "xfailed", "failed", "error":
         for report in terminalreporter.stats.get(outcome, []):
-            skip = f" # SKIP {report.longrepr[2]}" if report.skipped else ""
+            skip = ""
+            if outcome == "skipped":
+                skip = f" # SKIP {report.longrepr[2]}"
+            elif outcome == "xfailed":
+                skip = f" # SKIP known defect: {' '.join(report.wasxfail.split())}"
             lines[report.nodeid] = f"{'not ok' if report.failed else 'ok'} - {report.nodeid}{skip}"
 
     for line in *lines.values(), f"1..{len(lines)}":
