@@ -22,8 +22,8 @@ struct program_clock {
 /* Starts the clock for a running program.  *self may be zeroed or open. */
 void program_clock_restart(struct program_clock *self, const struct process *process);
 
-/* Returns the elapsed time.  Call at least twice a second.  Without /proc, returns the elapsed real
- * time. */
+/* Returns the elapsed time.  Call about twice a second, or more often.  Without /proc, returns the
+ * elapsed real time. */
 int64_t program_clock_read_ns(struct program_clock *self);
 
 /* No-op if *self is zeroed. */

@@ -1,5 +1,5 @@
 /* The timeout for a program's response, in virtual and in real time.  It runs on a program_clock,
- * so a busy machine cannot make it expire. */
+ * so time spent waiting for a CPU does not count against the program. */
 #pragma once
 
 #include <stdint.h>
@@ -23,7 +23,8 @@ void response_timer_start(struct response_timer *self, const struct process *pro
                           int64_t timeout_ns, int64_t spent_ns);
 
 /* Returns RESPONSE_TIMED_OUT or RESPONSE_CPU_STARVED (see response_read()) if the timer has
- * expired, and RESPONSE_COMPLETE if it has not or is stopped.  Call at least twice a second.
+ * expired, and RESPONSE_COMPLETE if it has not or is stopped.  Call about twice a second, or more
+ * often.
  *
  * On a busy machine this call takes long, and the program may respond meanwhile.  So read its
  * output once more before acting on the result. */
