@@ -5,8 +5,9 @@ It has three programs A, B and C, and P is 0.5 s.  KEY=JSON adds to its header. 
 a time in seconds and one of these; `;` also ends a line.
 
     leads NODE TERM [UNTIL]     TERM may be null; UNTIL is the end of a lease
-    follower NODE TERM
-    kill NODE
+    follower NODE TERM [LEADER]
+    role NODE WORD              any other role, without a term
+    kill NODE                   likewise revive, pause and resume
     do WORD...                  any other command
     unexecuted WORD...            a fault matched no node
     busy FROM WAITED
@@ -16,6 +17,8 @@ a time in seconds and one of these; `;` also ends a line.
     ready                       these three are for a real system
     wrote NODE FROM
     read [LOST_FROM LOST_UNTIL]
+    works NODE FROM             a line of work every 0.1 s
+    event KIND OBJECT           any other event, with its fields in JSON
     note WORD...
     gave-up WORD...             the run stops waiting
     end                         a note, so that the run lasts until then
@@ -44,6 +47,16 @@ def events_of(now, verb, *words):
         yield "role", {**who, "role": "leader" if verb == "leads" else "follower"}
         if verb == "leads":
             yield "lease", {**who, "until_us": us(words[2]) if words[2:] else None}
+        elif words[2:]:
+            yield "follow", {**who, "leader": words[2]}
+    elif verb == "role":
+        yield "role", {"node": words[0], "term": None, "role": words[1]}
+    elif verb == "revive":
+        yield "command", {"text": f"revive {words[0]}"}
+        yield "start", {"node": words[0], "term": None, "revived": True}
+    elif verb in ("pause", "resume"):
+        yield "command", {"text": f"{verb} {words[0]}"}
+        yield verb, {"node": words[0]}
     elif verb == "kill":
         yield "command", {"text": f"kill {words[0]}"}
         yield "stop", {"node": words[0]}
@@ -72,6 +85,11 @@ def events_of(now, verb, *words):
             yield "lost", {"node": "A", "by_leader": True, "count": 5, "from_us": us(words[0]),
                            "until_us": us(words[1])}
         yield "read", {"readers": ["B", "C"], "until_us": now}
+    elif verb == "works":
+        for t_us in range(us(words[1]), now + 1, 100_000):
+            yield "work", {"t_us": t_us, "node": words[0], "matches": "works", "printed_us": t_us, "line": "batch"}
+    elif verb == "event":
+        yield words[0], json.loads(" ".join(words[1:]))
     elif verb == "note":
         yield "command", {"text": " ".join([verb, *words])}
     elif verb == "gave-up":
@@ -83,13 +101,15 @@ def events_of(now, verb, *words):
 
 
 def main():
-    settings = dict(word.split("=", 1) for word in sys.argv[1:])
-    events = [(0, "start", {"node": node, "term": None, "revived": False}) for node in NODES]
+    settings = {key: json.loads(value) for key, value in (word.split("=", 1) for word in sys.argv[1:])}
+    nodes = settings.get("nodes", NODES)
+    events = [(0, "start", {"node": node, "term": None, "revived": False}) for node in nodes]
     for line in filter(str.strip, sys.stdin.read().replace(";", "\n").splitlines()):
         time, *words = line.split()
         events += [(us(time), kind, fields) for kind, fields in events_of(us(time), *words)]
 
-    print(json.dumps({**HEADER, **{key: json.loads(value) for key, value in settings.items()}}))
+    events.sort(key=lambda event: event[2].get("t_us", event[0]))
+    print(json.dumps({**HEADER, "ring": nodes, **settings}))
     for seq, (t_us, kind, fields) in enumerate(events, 1):
         print(json.dumps({"type": "event", "t_us": t_us, "seq": seq, "event": kind, **fields}))
 

@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
-"""Runs a pass, a failure and an interruption through run, survey and test, in each format.
+"""Runs a pass, a failure and an interruption through run and test, in each format.
 
 Each output is parsed. Its verdict must match the exit code, and its metrics must match its trace
-and, on the simulator, the other formats. `explain` must report the same for the saved JSON and the
-trace, except that an interrupted run is inconclusive.
+and the other formats. `explain` must report the same for the saved JSON and the
+trace, except that an interrupted run is inconclusive. Surveys need a cluster, so they are recordings.
 """
+import gzip
 import json
 import os
 import re
@@ -17,7 +18,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 TIMEOUT_S = 300
-NOTEBOOK = Path('tests/data/systems/notebook.py').resolve()
+RECORDED = Path('tests/data/systems/recorded').resolve()
 VERDICTS = {0: 'PASS', 1: 'FAIL', 3: 'INCONCLUSIVE', 130: 'ERROR'}
 METRICS = {'failover_us': 'failover', 'downtime_us': 'downtime', 'split_brain_us': 'split brain',
            'lost_writes': 'lost write'}
@@ -37,17 +38,12 @@ class Case:
 
 
 RUN = 'run --engine sim --seed 1 --jobs 1'
-SURVEY = 'survey -n 2 --only kill-all --set failover=1s,fault-time'
 TEST = 'test -n 3 --jobs 1 --only scenarios,random'
 CASES = [
     Case(f'{RUN} ../easy.ring --trace ../easy.jsonl', 0, 'easy', '../easy.jsonl'),
     Case(f'{RUN} ../split.ring', 1, 'split', 'ringleader-failure-1/split.jsonl'),
     Case(f'{RUN} ../easy.ring ../endless.ring --trace ../%.jsonl', 130, 'easy',
          '../easy.jsonl', trigger=('endless.jsonl', b'')),
-    Case(f'{SURVEY}=1s --trace ../%.jsonl -- NOTEBOOK no-sync', 0, 'kill-all', '../kill-all.jsonl'),
-    Case(f'{SURVEY}=1s -- NOTEBOOK no-sync forgetful', 1, 'kill-all', 'ringleader-failure-1/kill-all.jsonl'),
-    Case(f'{SURVEY}=10m --trace ../%.jsonl -- NOTEBOOK no-sync', 130, 'kill-all', '../kill-all.jsonl',
-         trigger=('tmp/**/*.jsonl', b'"kill '), has_metrics='json tap'),
     Case(f'{TEST} --seeds 1..20', 0, 'leader-dies', has_metrics='json junit tap'),
     Case('test --only scenarios --break vote-timeout', 1, 'leader-dies',
          'ringleader-failure-1/leader-dies.jsonl'),
@@ -143,7 +139,7 @@ def execute(case, fmt, directory):
     for name, lines in SCENARIOS.items():
         (directory / f'{name}.ring').write_text(lines)
 
-    command, *words = (NOTEBOOK if word == 'NOTEBOOK' else word for word in case.command.split())
+    command, *words = case.command.split()
     with open(directory / 'out', 'w') as out, open(directory / 'errors', 'w') as errors:
         process = subprocess.Popen(['ringleader', command, '--format', fmt, *words],
                                    cwd=directory / 'work', stdout=out, stderr=errors,
@@ -197,30 +193,39 @@ def check(case, outcomes):
     """`outcomes` maps each format to its directory and the future of its result."""
     saved_dir, saved = outcomes['json']
     _, saved_metrics = read_json(saved.result()[1], case.run)
-    is_simulated = not case.command.startswith('survey')
     explain_exit = 3 if case.trigger else case.exit
-    trace_exit = 0 if case.trigger and is_simulated else explain_exit  # a later run was interrupted
+    trace_exit = 0 if case.trigger else case.exit  # a later run was interrupted
 
     for fmt, (directory, future) in outcomes.items():
-        outcome, metrics = future.result(), saved_metrics
-        if not is_simulated:
-            _, metrics = read_json(explain(case.trace, 'json', directory)[1], case.trace)
-
-        are_shown = fmt in case.has_metrics
-        compare(fmt, outcome, case.run, case.exit, metrics if are_shown else {})
-        compare(fmt, explain('../out', fmt, saved_dir), case.run, explain_exit,
-                saved_metrics if are_shown else {})
+        metrics = saved_metrics if fmt in case.has_metrics else {}
+        compare(fmt, future.result(), case.run, case.exit, metrics)
+        compare(fmt, explain('../out', fmt, saved_dir), case.run, explain_exit, metrics)
         if case.trace:
-            compare(fmt, explain(case.trace, fmt, directory), case.trace, trace_exit,
-                    metrics if are_shown else {})
+            compare(fmt, explain(case.trace, fmt, directory), case.trace, trace_exit, metrics)
 
         left = os.listdir(directory / 'work') + os.listdir(directory / 'tmp')
         assert left == ['ringleader-failure-1'] * (case.exit == 1), f'{fmt}: has left {left}'
 
-    # The transcript shows that there was something to compare.
-    facts = [f'{key} {number if is_simulated else "N"}' for key, number in saved_metrics.items()
-             if number and (is_simulated or (not case.trigger and key != 'failover_us'))]
-    print(f'{case.command.split()[0]}: {VERDICTS[case.exit]}', f'exit {case.exit}', *facts, sep=', ')
+    show(case.command.split()[0], case.exit, saved_metrics)
+
+
+def check_survey(name, expected_exit, has_metrics='text json junit tap'):
+    saved, directory = RECORDED / f'survey-{name}.json', Path(name).resolve()
+    (directory / 'work').mkdir(parents=True)
+    (directory / 'work/trace').write_bytes(gzip.decompress(saved.with_suffix('.jsonl.gz').read_bytes()))
+    _, saved_metrics = read_json(saved.read_text('utf-8'), 'kill-all')
+
+    for fmt in READERS:
+        metrics = saved_metrics if fmt in has_metrics else {}
+        compare(fmt, explain(saved, fmt, directory), 'kill-all', expected_exit, metrics)
+        compare(fmt, explain('trace', fmt, directory), 'trace', expected_exit, metrics)
+    show('survey', expected_exit, saved_metrics)
+
+
+def show(command, code, metrics):
+    """The transcript shows that there was something to compare."""
+    facts = [f'{key} {number}' for key, number in metrics.items() if number]
+    print(f'{command}: {VERDICTS[code]}', f'exit {code}', *facts, sep=', ')
 
 
 def main():
@@ -234,6 +239,10 @@ def main():
         outcomes = [{fmt: start(case, fmt) for fmt in READERS} for case in CASES]
         for case, case_outcomes in zip(CASES, outcomes):
             check(case, case_outcomes)
+
+    check_survey('pass', 0)
+    check_survey('fail', 1)
+    check_survey('interrupted', 3, has_metrics='json tap')
 
 
 main()

@@ -23,6 +23,7 @@ MARK = re.compile(r"\s+# (fails|rejected)(?:: (.*))?$")
 class Case:
     title: str
     commands: dict = field(default_factory=dict)  # subject -> the rest of the command line
+    scripted: set = field(default_factory=set)  # the subjects for which a unit test runs it
     lines: list = field(default_factory=list)
 
     def marks(self):
@@ -40,6 +41,8 @@ def read_table():
         elif line.startswith("on "):
             subjects, _, rest = line[3:].partition(":")
             cases[-1].commands.update(dict.fromkeys(subjects.split(), rest))
+        elif line.startswith("scripted "):
+            cases[-1].scripted.add(line.removeprefix("scripted ").partition(":")[0])
         elif line and cases:
             cases[-1].lines.append(line)
     return cases
@@ -48,8 +51,6 @@ def read_table():
 def messages_of(case, subject):
     """Runs the case.  Returns whether it was rejected, and the messages by line number."""
     options = " ".join(OPTIONS[subject])
-    if subject == "service" and "idle=" not in case.commands[subject]:
-        options += " --set idle=30s"
     run = subprocess.run(f"ringleader run --format json --seed 1 {options} - {case.commands[subject]}", shell=True,
                          input="\n".join(case.lines), text=True, capture_output=True)
     is_rejected = run.returncode == 2
@@ -96,7 +97,8 @@ def main():
         for case in cases:
             for problem in problems_of(case, subject):
                 print(f"{subject}: {case.title}: {problem}")
-        for gap in gaps_of(cases, conditions, groups):
+        scripted = [case for case in read_table() if subject in case.scripted]
+        for gap in gaps_of(cases + scripted, conditions, groups):
             print(f"{subject}: {gap}")
         print(f"{subject}: {len(conditions)} conditions and {len(groups)} node selectors were tested")
 
