@@ -1,10 +1,7 @@
 """An election over UDP, whose leader prints `I lead` ten times a second.
 
 Each node promises its vote to one node at a time.  A node leads while a majority has promised.
-An argument selects a bug:
-  no-majority   one vote is enough
-  no-promise    a node grants every request
-  eager         each node leads in its first second
+With the argument `eager`, each node leads in its first second.
 """
 import os
 import socket
@@ -13,7 +10,7 @@ import time
 
 LEASE_S = 2
 ME, NODES = os.environ["NODE"], os.environ["NODES"].split()
-NEEDED = 1 if "no-majority" in sys.argv else len(NODES) // 2 + 1
+NEEDED = len(NODES) // 2 + 1
 
 net = socket.socket(type=socket.SOCK_DGRAM)
 net.bind(("", 7000))
@@ -49,7 +46,7 @@ while True:
 
         if NODES.index(sender) < NODES.index(ME):
             outranked_at = now
-        if sender == promised or now > promised_at + LEASE_S or "no-promise" in sys.argv:
+        if sender == promised or now > promised_at + LEASE_S:
             promised, promised_at = sender, now
             send(sender, "vote", stamp)
 

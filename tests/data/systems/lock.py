@@ -4,13 +4,11 @@
 It finds Redis at localhost, and etcd in ETCD_ENDPOINTS.  MODE is one of:
     careful      it renews the lock before each batch, and ends if it cannot
     careless     it renews the lock in a thread, and keeps working even if that fails
-    early        as careful, but on SIGTERM it gives the lock up and then works for another 0.5 s
 """
 import base64
 import itertools
 import json
 import os
-import signal
 import socket
 import sys
 import threading
@@ -38,9 +36,6 @@ class Redis:
     def renew(self):
         script = f"return redis.call('get', 'job') == '{NAME}' and redis.call('expire', 'job', {LEASE_S}) or 0"
         return self.ask(f'EVAL "{script}" 0')
-
-    def release(self):
-        self.ask("DEL job")
 
 
 class Etcd:
@@ -70,24 +65,11 @@ lock = {"redis": Redis, "etcd": Etcd}[STORE]()
 while not lock.acquire():
     time.sleep(0.1)
 
-stopping = threading.Event()
-if MODE == "early":
-    signal.signal(signal.SIGTERM, lambda *_: stopping.set())
 if MODE == "careless":
     threading.Thread(target=keep_renewing, daemon=True).start()
 
 for batch in itertools.count(1):
-    if stopping.is_set():
-        break
     if MODE != "careless" and not lock.renew():
         sys.exit("the lock is lost")
     print("processing batch", batch)
     time.sleep(0.1)
-
-# Keep working until there is a successor, so that the overlap does not depend on load.
-lock.release()
-while not lock.ask("EXISTS job"):
-    time.sleep(0.02)
-for batch in range(4):
-    time.sleep(0.1)
-    print("processing batch", batch, "after the lock was given up")

@@ -188,8 +188,7 @@ def run_held(run, seed):
 
 
 def run_python(run, seed):
-    reports = [["python3", path] for path in sorted((ROOT / "tests/data/nodes/reports").glob("*.py"))
-               if "# system:" not in path.read_text()]
+    reports = [["python3", path] for path in sorted((ROOT / "tests/data/nodes/reports").glob("*.py"))]
     commands = [[name] for name in PROGRAMS] + reports
     run_program(run, seed, commands[seed % len(commands)], run.random.choice([3, 3, 4]))
 
