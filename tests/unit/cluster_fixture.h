@@ -23,7 +23,21 @@
  *
  * In a database, A leads before the fault.  A node `leads`, `syncs`, `differs` from the leader or
  * `died`, and otherwise follows.  Its client `writes` or `limps`; K is the external client.  A node
- * `acts` until it has `resigned`.  It `maps` a file while its disk has a fault.
+ * `acts` until it has `resigned`.  It `maps` a file while its disk has a fault.  Further verbs:
+ *     forgets        the client's writes of that time are lost
+ *     sticks         K is not served, although a fresh client beside it is
+ *     rejects        exits with the error "unknown format"
+ *     stays          with `upgrades`, still runs release 1 after its upgrade to release 2
+ * With `many`, it has several primaries, and with `dataless`, it stores nothing.  With `clients`,
+ * the nodes of a store have clients, too.
+ *
+ * With `app`, P is a process of an application, and with `worker`, so is Q.  Before the fault, each
+ * succeeds ten times a second.  Verbs:
+ *     works, limps   succeeds at that rate, or at a quarter of it
+ *     pretends       like `works`, but no node replies
+ *     errs           keeps printing an error
+ *     hangs, idles   its connection to A is blocked, or idle
+ * While a node that `hosts` the application's data is down, no process succeeds.
  */
 #pragma once
 
@@ -50,6 +64,7 @@
 #include "core/trace/state.h"
 #include "core/trace/term.h"
 #include "systems/subject/system_subjects.h"
+#include "systems/subject/trace/app_baseline.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/system_state.h"
@@ -60,7 +75,7 @@
 
 #define READY_US (3 * US_PER_S)
 #define TICK_US (100 * US_PER_MS)
-enum { FACTS_MAX = 12 };
+enum { FACTS_MAX = 12, FIRST_PROCESS = 'P' - 'A' };
 
 static uint8_t instances = 3;
 static struct trace_header header;
@@ -69,6 +84,7 @@ static int64_t now_us, latency_us, busy_us;
 static struct scenario script;
 static int script_line;
 static bool has_ended;
+static struct node_set upgraded;
 static bool has_no_effect, loses_writes, is_unread;
 
 static int fact_count;
@@ -97,8 +113,10 @@ static inline struct event system_event_of(enum system_event_kind kind, uint8_t 
 }
 
 /* Returns the time that facts refer to.  In the row without a fault, it counts from the row's
- * start. */
+ * start.  Upgrades that only prepare a fault come before it. */
 static inline int64_t fact_time_us(void) {
+    if (row.plan.fault->survey->sequence == SEQUENCE_MIXED_VERSIONS && row.is_rolling)
+        return -TICK_US;
     if (row.plan.fault->survey->sequence == SEQUENCE_NO_FAULT)
         return time_max(now_us - READY_US, 0);
     return row.fault_us != TIME_NEVER ? now_us - row.fault_us : -TICK_US;
@@ -200,17 +218,6 @@ static inline void run_instance(uint8_t node) {
     set_role(node, set_has(work_leaders(work, now_us), node) ? "leader" : ROLE_NAME_STANDBY);
 }
 
-static inline void run_store(uint8_t node) {
-    const bool leads =
-        fact_now(node, "leads") != NULL ||
-        (node == instances && monitor.state.node[node].revived_us == TIME_DISTANT_PAST);
-    if (fact_now(node, "starts") != NULL)
-        set_role(node, ROLE_NAME_STARTING);
-    else
-        set_role(node,
-                 leads && system_setup(&header)->store_node_count > 1 ? "store-leader" : "store");
-}
-
 static inline void run_client(uint8_t client) {
     const bool limps = fact_now(client, "limps") != NULL && now_us % (4 * US_PER_S) == 0;
     if (fact_time_us() >= 0 && fact_now(client, "writes") == NULL && !limps)
@@ -226,11 +233,47 @@ static inline void run_client(uint8_t client) {
     put(event);
 }
 
+static inline void run_store(uint8_t node) {
+    const bool leads =
+        fact_now(node, "leads") != NULL ||
+        (node == instances && monitor.state.node[node].revived_us == TIME_DISTANT_PAST);
+    if (fact_now(node, "starts") != NULL)
+        set_role(node, ROLE_NAME_STARTING);
+    else
+        set_role(node,
+                 leads && system_setup(&header)->store_node_count > 1 ? "store-leader" : "store");
+    if (system_setup(&header)->has_clients)
+        run_client(node);
+}
+
+static inline void report_version(uint8_t node) {
+    if (set_has(system_state(&monitor.state)->settings.has_current_version, node))
+        return;
+
+    struct event event = system_event_of(SYSTEM_EVENT_VERSION, node);
+    const bool is_new = set_has(upgraded, node) && fact_now(node, "stays") == NULL;
+    text_copy(event.custom_text, sizeof event.custom_text, is_new ? "Release 2" : "Release 1");
+    put(event);
+}
+
+static inline void exit_server(uint8_t node) {
+    if (text_equal(monitor.state.node[node].role_name, ROLE_NAME_EXITED))
+        return;
+
+    struct event event = system_event_of(SYSTEM_EVENT_SERVER_EXIT, node);
+    system_event(&event)->exit_status = 7;
+    text_copy(event.custom_text, sizeof event.custom_text, "unknown format");
+    put(event);
+    set_role(node, ROLE_NAME_EXITED);
+}
+
 static inline void run_member(uint8_t node) {
     if (fact_now(node, "leads") != NULL || (node == 0 && fact_time_us() < 0))
         set_role(node, "leader");
     else if (fact_now(node, "died") != NULL)
         set_role(node, ROLE_NAME_EXITED);
+    else if (fact_now(node, "rejects") != NULL)
+        exit_server(node);
     else
         set_role(node, fact_now(node, "syncs") != NULL ? "syncing" : "follower");
 
@@ -245,7 +288,94 @@ static inline void run_member(uint8_t node) {
     system_state(&monitor.state)->node[node].has_running_action = fact_now(node, "acts") != NULL;
     row.impacts.count[IMPACT_ADAPTER_ACTIONS_RUN] += begins_now(node, "resigned");
     row.impacts.count[IMPACT_MAPPINGS_MISSED] += begins_now(node, "maps");
+    if (system_setup(&header)->reports_settings)
+        report_version(node);
     run_client(node);
+}
+
+static inline void run_external_client(void) {
+    run_client(CLIENT_EXTERNAL);
+    if (fact_now(CLIENT_EXTERNAL, "sticks") == NULL || now_us % US_PER_S != 0)
+        return;
+
+    struct event event = system_event_of(SYSTEM_EVENT_CLIENT_STUCK, NODE_NONE);
+    text_copy(event.custom_text, sizeof event.custom_text, "the term has gone back");
+    put(event);
+}
+
+static inline struct event app_event_of(enum system_event_kind kind, uint8_t source) {
+    struct event event = system_event_of(kind, NODE_NONE);
+    system_event(&event)->printed_us = now_us;
+    system_event(&event)->app_source = source;
+    system_event(&event)->app_count = 1;
+    return event;
+}
+
+static inline bool is_host_down(void) {
+    for (uint8_t i = 0; i < header.cluster.node_count; i++) {
+        if (fact_now(i, "hosts") != NULL && !monitor.state.node[i].live)
+            return true;
+    }
+
+    return false;
+}
+
+static inline void run_process(uint8_t source) {
+    const uint8_t process = FIRST_PROCESS + source;
+    const bool pretends = fact_now(process, "pretends") != NULL;
+    const bool limps = fact_now(process, "limps") != NULL && now_us / TICK_US % 4 == 0;
+    const bool works = fact_time_us() < 0 || fact_now(process, "works") != NULL;
+
+    struct event event = app_event_of(SYSTEM_EVENT_APP_SERVED, source);
+    system_event(&event)->matched_works = (uint8_t)(1 << source);
+    system_event(&event)->lacks_reply = pretends;
+    if ((works || limps || pretends) && !is_host_down())
+        put(event);
+}
+
+static inline void report_app_status(void) {
+    struct event event = app_event_of(SYSTEM_EVENT_APP_STATUS, NODE_NONE);
+    struct app_connections *connections = &app_status(&event)->connections;
+    const struct fact *hang = fact_now(FIRST_PROCESS, "hangs");
+    const bool errs = fact_now(FIRST_PROCESS, "errs") != NULL;
+
+    if (hang != NULL) {
+        connections->blocked = set_of(0);
+        connections->blocked_ms = (uint32_t)((fact_time_us() - hang->from_us) / US_PER_MS);
+    }
+    if (fact_now(FIRST_PROCESS, "idles") != NULL)
+        connections->open = connections->idle = set_of(0);
+    text_copy(app_status(&event)->error, APP_LINE_BYTES, errs ? "Error: READONLY" : "");
+    put(event);
+
+    event = app_event_of(SYSTEM_EVENT_APP_ERROR, 0);
+    system_event(&event)->names_error = true;
+    if (errs)
+        put(event);
+}
+
+static inline void run_app(void) {
+    for (uint8_t source = 0; source < system_setup(&header)->app_count; source++)
+        run_process(source);
+    if (now_us % (US_PER_S / 2) == 0)
+        report_app_status();
+}
+
+static inline void run_action(uint8_t node, const char *name) {
+    struct event event = system_event_of(SYSTEM_EVENT_ACTION, node);
+    text_copy(event.custom_name, sizeof event.custom_name, name);
+    if (text_equal(name, VERB_UPGRADE)) {
+        struct event start = event_of(EVENT_START, node);
+        start.revived = true;
+        system_event(&event)->action_stage = ACTION_RESTARTS;
+        put(event);
+        put(event_of(EVENT_STOP, node));
+        put(start);
+        upgraded = set_with(upgraded, node);
+    }
+
+    system_event(&event)->action_stage = ACTION_DONE;
+    put(event);
 }
 
 static inline void execute(const struct command *command) {
@@ -264,12 +394,8 @@ static inline void execute(const struct command *command) {
         if (!set_has(command->nodes, i))
             continue;
 
-        if (system_command_kind(command) == SYSTEM_COMMAND_CALL) {
-            event = system_event_of(SYSTEM_EVENT_ACTION, i);
-            system_event(&event)->action_stage = ACTION_DONE;
-            text_copy(event.custom_name, sizeof event.custom_name, command_action(command));
-            put(event);
-        }
+        if (system_command_kind(command) == SYSTEM_COMMAND_CALL)
+            run_action(i, command_action(command));
 
         if (command->kind == COMMAND_REVIVE && node->live && node->stop_cause != STOP_EXIT)
             put(event_of(EVENT_STOP, i));
@@ -320,13 +446,19 @@ static inline void advance_row(void) {
         has_ended = action.kind == SURVEY_END;
         if (action.kind == SURVEY_COMPARE)
             execute(&compare);
-        if (action.kind == SURVEY_REPORT && row.phase[action.phase].result == PHASE_FAILED)
+        if (action.kind == SURVEY_REPORT && row.phase[action.phase].result == PHASE_FAILED &&
+            !survey_row_is_violation(&row, action.phase))
             put(event_of(EVENT_EXPECT, NODE_NONE));
         if (action.kind == SURVEY_RUN) {
             survey_statements_parse(action.statements, &script);
             script_line = 0;
         }
     }
+}
+
+static inline bool has_started(void) {
+    const struct app *app = &system_state(&monitor.state)->app;
+    return now_us >= READY_US && (!app->is_present || app_baseline_is_complete(&app->baseline));
 }
 
 static inline void tick(void) {
@@ -342,8 +474,10 @@ static inline void tick(void) {
     }
 
     if (system_setup(&header)->has_external_client)
-        run_client(CLIENT_EXTERNAL);
-    if (now_us == READY_US)
+        run_external_client();
+    if (system_setup(&header)->has_app)
+        run_app();
+    if (!state_is_ready(&monitor.state) && has_started())
         put(event_of(EVENT_READY, NODE_NONE));
     if (busy_us > 0 && now_us % US_PER_S == 0) {
         struct event event = event_of(EVENT_BUSY, NODE_NONE);
@@ -353,12 +487,36 @@ static inline void tick(void) {
     }
 
     (void)monitor_check_deadlines(&monitor, now_us);
-    if (now_us >= READY_US)
+    if (state_is_ready(&monitor.state))
         advance_row();
 }
 
 static inline int64_t us_of(const char *seconds) {
     return (int64_t)(atof(seconds) * 10 + 0.5) * TICK_US;
+}
+
+static inline void read_feature(const char *word) {
+    struct system_setup *setup = system_setup(&header);
+    setup->has_clients |= text_equal(word, "clients");
+    setup->max_lost.is_specified |= text_equal(word, "no-loss"); /* --max-lost 0 */
+    setup->stores_nothing |= text_equal(word, "dataless");
+    if (text_equal(word, "many"))
+        text_copy(header.programs.leader_mode, sizeof header.programs.leader_mode, "many");
+
+    if (text_equal(word, "app") || text_equal(word, "worker")) {
+        setup->has_app = true;
+        setup->app_count = text_equal(word, "worker") ? 2 : 1;
+        text_copy(setup->works, sizeof setup->works,
+                  setup->app_count == 2 ? "order saved\nmail sent" : "order saved");
+        text_copy(setup->advice[ADVICE_APP_BLOCKED], ADAPTER_ADVICE_BYTES, "set timeouts");
+    }
+
+    if (text_equal(word, "upgrades")) {
+        setup->reports_settings = true;
+        text_copy(setup->actions, sizeof setup->actions, VERB_UPGRADE);
+        text_copy(setup->system_version, sizeof setup->system_version, "Release 1");
+        text_copy(setup->upgrade_version, sizeof setup->upgrade_version, "Release 2");
+    }
 }
 
 static inline void read_setting(const char *word, int64_t us) {
@@ -374,8 +532,10 @@ static inline void read_setting(const char *word, int64_t us) {
         { "latency", &latency_us },
         { "busy", &busy_us }, /* per second */
         { "overlap", &header.programs.overlap_us },
+        { "max-stale", &system_setup(&header)->max_stale_us },
     };
 
+    read_feature(word);
     if (text_equal(word, "claims"))
         system_setup(&header)->works[0] = '\0';
     is_unread |= text_equal(word, "unread");
@@ -441,12 +601,24 @@ static inline void begin_database(void) {
                                                     .failover_us = 4 * US_PER_S };
 }
 
+static inline void lose_writes(const struct fact *fact) {
+    struct event event = system_event_of(SYSTEM_EVENT_LOST, node_of_client(fact->node));
+    event.span_from_us = row.fault_us + fact->from_us;
+    event.span_until_us = row.fault_us + fact->until_us;
+    system_event(&event)->write_count = (uint32_t)((fact->until_us - fact->from_us) / TICK_US);
+    put(event);
+}
+
 static inline void end_run(void) {
     struct event read = system_event_of(SYSTEM_EVENT_READ, NODE_NONE);
     system_event(&read)->checked_until_us = now_us;
     if (system_setup(&header)->has_clients && !is_unread) {
         const struct command command = system_command_make(SYSTEM_COMMAND_READ);
         execute(&command);
+        for (const struct fact *fact = facts; fact < facts + fact_count; fact++) {
+            if (text_equal(fact->verb, "forgets"))
+                lose_writes(fact);
+        }
         put(read);
     }
 
@@ -470,6 +642,7 @@ static inline struct expected_row read_expected(const char *name, const char *te
 
 /* Adds a row to the survey, and runs it. */
 static inline void run_row(const char *line) {
+    read_facts(line + strcspn(line, ":"));
     const int length = (int)strcspn(line, " :");
     const struct fault_template *fault =
         survey_fault_find(text_temp("%.*s", length, line), &header);
@@ -478,7 +651,6 @@ static inline void run_row(const char *line) {
     assert_non_null(fault);
     const struct expected_row expected =
         read_expected(fault->name, terms != NULL && !is_update ? terms : "");
-    read_facts(line + strcspn(line, ":"));
     survey_row_init(
         &row, (struct survey_plan){ .fault = fault, .fault_time_us = row.plan.fault_time_us });
     row.link.end[1].node = 1;
@@ -497,6 +669,7 @@ static inline void run_row(const char *line) {
     monitor_init(&monitor, &row_run.spec.header, NULL);
     monitor.expected_violations = row_run.spec.allowed_violations;
     system_state(&monitor.state)->health.compares_data = setup->has_clients;
+    upgraded = SET_EMPTY;
     now_us = script.count = script_line = 0;
     for (uint8_t i = 0; i < header.cluster.node_count; i++)
         put(event_of(EVENT_START, i));
@@ -507,7 +680,7 @@ static inline void run_row(const char *line) {
     }
 
     end_run();
-    system_state(&monitor.state)->writes.lost = loses_writes;
+    system_state(&monitor.state)->writes.lost += loses_writes;
     struct entry *added = add_entry(fault->name);
     if (terms != NULL)
         expected_check_run(&expected, is_update, header.max_downtime_us, &row_run, &results, added);

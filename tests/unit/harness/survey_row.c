@@ -74,6 +74,14 @@ TEST(no_fault_is_injected_without_a_baseline) {
     assert_true(row.fault_us == TIME_NEVER);
 }
 
+TEST(a_service_without_a_lock_fails_the_baseline) {
+    FOR_EACH (fault, "kill", "store-pause") {
+        run_alone(text_temp("%s: B works -1", fault));
+        assert_int_equal(entry->exit_code, EXIT_VIOLATED);
+        assert_int_equal(row.phase[PHASE_BASELINE].result, PHASE_FAILED);
+    }
+}
+
 TEST(an_operator_procedure_runs_only_for_its_fault_and_is_reported) {
     SCRIPT(describe_result,
            "db pause: operator, B leads 2, K writes 2 => PASS\n"

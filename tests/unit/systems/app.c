@@ -162,8 +162,10 @@ static void run_for(struct load load, int ms) {
 /* If a test sets these, all its runs have them. */
 static struct app_control control;
 static const char *works = "";
+static int64_t job_timeout_us;
 
 static void reset_options(void) {
+    job_timeout_us = 0;
     control = (struct app_control){};
     works = "";
 }
@@ -177,6 +179,7 @@ static void prepare(int max_downtime_ms) {
     header.cluster.timers.vote_timeout_us = MS(1000);
     system_setup(&header)->has_app = true;
     system_setup(&header)->control = control;
+    system_setup(&header)->job_timeout_us = job_timeout_us;
     assert_true(text_copy_exact(system_setup(&header)->works, PATTERN_BYTES, works));
 }
 
@@ -570,6 +573,8 @@ TEST(an_exit_with_an_error_is_inconclusive_only_before_the_fault) {
             system_event(&event)->exit_status = (uint8_t)status;
             monitor_handle_event(&monitor, &event);
             assert_int_equal(finish(fast), status && !has_fault ? EXIT_INCONCLUSIVE : EXIT_PASS);
+            if (status && !has_fault)
+                assert_reason("exited with an error");
         }
     }
 }
@@ -778,6 +783,23 @@ TEST(a_job_that_ends_twice_fails_unless_that_is_allowed) {
     }
 
     assert_reason("your application ended 2 jobs twice");
+    assert_non_null(strstr(report(), "--set max-duplicate-jobs"));
+}
+
+TEST(a_job_that_is_redelivered_is_awaited_only_until_the_job_timeout) {
+    for (int is_patient = 0; is_patient <= 1; is_patient++) {
+        job_timeout_us = is_patient ? MS(600000) : MS(30000);
+        begin_jobs(0, 0);
+        put_job(WORK_ENDS, 2);
+        put_job(WORK_BEGINS, 3);
+        put_job(WORK_ENDS, 3);
+        run_for(fast, 100000);
+        put_job(WORK_ENDS, 1);
+
+        assert_int_equal(finish(fast), is_patient ? EXIT_PASS : EXIT_VIOLATED);
+        assert_int_equal(verdict().summary.app.lost_jobs, is_patient ? 0 : 1);
+        assert_int_equal(verdict().summary.app.duplicate_jobs, 0);
+    }
 }
 
 TEST(a_restore_excuses_only_the_jobs_that_changed_after_its_backup) {

@@ -150,6 +150,26 @@ TEST(writes_missing_on_the_leader_are_lost) {
     assert_int_equal(writes.lost, 60);
 }
 
+TEST(of_two_leaders_that_are_read_apart_only_the_more_complete_one_counts) {
+    for (uint64_t a_lacks = 0; a_lacks <= 3; a_lacks += 3) {
+        start(A);
+        write_for(5000, KEEPS, KEEPS);
+        clients_read_separately(&clients, set_all(2));
+        clients_request_read(&clients);
+        memset(stored + 1, false, a_lacks);
+
+        for (int i = 0; i < 200 && writes.read_back_until_us < 0; i++) {
+            clients.now_us += WRITE_INTERVAL_US;
+            read_back(91, true);
+            clients_emit_events(&clients);
+        }
+
+        assert_int_equal(writes.node[A].missing.count, a_lacks);
+        assert_int_equal(writes.node[B].missing.count, a_lacks + 10);
+        assert_int_equal(writes.lost, a_lacks);
+    }
+}
+
 TEST(a_service_that_stores_nothing_is_not_considered_lagging) {
     start(A);
     write_for(1000, LOSES, REFUSES);

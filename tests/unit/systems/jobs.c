@@ -6,7 +6,7 @@
  *     A works|begins|ends JOB [LOCK]    an output line; the job `-` means none
  *     A runs JOB COUNT                  COUNT jobs with rising numbers, one per second
  *     A kill|shutdown|revive|pause|resume|isolate|clock
- *     count, reason, cost, leader, open
+ *     count, reason, caveat, cost, leader, open
  */
 #include "core/base/error.h"
 #include "core/base/macros.h"
@@ -134,6 +134,8 @@ static void query(int64_t t_us, const char *query_name, struct text *out) {
         summary_describe_jobs(&verdict.summary, ", ", out);
     } else if (text_equal(query_name, "reason")) {
         text_append(out, verdict_reason(&verdict, NULL).data);
+    } else if (text_equal(query_name, "caveat")) {
+        jobs_describe_caveat(&SYSTEM_STATE->jobs, &SYSTEM_STATE->work, out);
     } else if (text_equal(query_name, "cost")) {
         text_appendf(out, "down %s, split %s", ms_of(cost.downtime_us).data,
                      ms_of(cost.split_brain_us).data);
@@ -197,6 +199,26 @@ TEST(only_the_same_job_on_two_instances_is_a_split_brain) {
                     "3000 A works 3\n"
                     "4000 B works 4\n"
                     "4500 count => PASS, no repeated job, no skipped job\n");
+}
+
+TEST(instances_without_a_lock_repeat_each_job_or_without_the_group_are_a_split_brain) {
+    begin_service(NO_EVERY);
+    SCRIPT(service, "1000 A works 1\n"
+                    "1010 B works 1\n"
+                    "1100 reason => the job `1` was finished twice, by A and B\n");
+
+    begin_service(NO_EVERY | NO_GROUP);
+    SCRIPT(service, "1000 A works -\n"
+                    "1005 caveat\n"
+                    "1010 B works -\n"
+                    "1100 A works -\n"
+                    "1110 B works -\n"
+                    "1200 A works -\n"
+                    "1210 B works -\n"
+                    "1300 count => FAIL\n"
+                    "1300 reason => split brain of A and B\n"
+                    "1300 caveat => [...]If they share jobs, add a capture group `job` to "
+                    "--works[...]\n");
 }
 
 TEST(an_interrupted_job_may_run_again) {
