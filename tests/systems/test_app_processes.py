@@ -6,7 +6,7 @@ import json
 import shlex
 
 import pytest
-from lib import PASS, USAGE
+from lib import PASS, USAGE, Cli
 
 pytestmark = pytest.mark.needs("redis")
 
@@ -76,7 +76,8 @@ def test_a_flood_of_output_does_not_hide_the_other_processes(cli):
     ],
     ids=["nine", "long", "empty", "requests", "long-patterns", "nine-patterns"],
 )
-def test_a_repeated_option_that_cannot_be_honored_is_rejected(cli, options, error):
+def test_a_repeated_option_that_cannot_be_honored_is_rejected(tmp_path, options, error):
+    cli = Cli(tmp_path)
     done = cli(f"survey redis {options}")
     assert done.returncode == USAGE
     assert error in done.stderr

@@ -7,7 +7,7 @@ import re
 import sys
 
 import pytest
-from lib import FAIL, PASS, USAGE, assert_logs_match_trace
+from lib import FAIL, PASS, USAGE, Cli, assert_logs_match_trace
 
 pytestmark = pytest.mark.needs("etcd")
 
@@ -37,7 +37,8 @@ def test_an_unknown_flag_is_reported_with_the_servers_message(cli):
     assert "flag provided but not defined: -colour" in done.stderr
 
 
-def test_a_broken_python_is_reported(cli):
+def test_a_broken_python_is_reported(tmp_path):
+    cli = Cli(tmp_path)
     cli.write("bin/python3", "#!/bin/sh\necho 'SyntaxError: invalid syntax' >&2; exit 1\n")
     done = cli("run leader-dies -- etcd", PATH=f"{cli.directory}/bin:{os.environ['PATH']}")
 
@@ -45,7 +46,8 @@ def test_a_broken_python_is_reported(cli):
 
 
 @pytest.mark.slow
-def test_a_missing_server_is_reported_with_the_command_that_installs_it(cli):
+def test_a_missing_server_is_reported_with_the_command_that_installs_it(tmp_path):
+    cli = Cli(tmp_path)
     install = "sudo apt install etcd-server python3-etcd3 python3-yaml"
     (cli.directory / "python3").symlink_to(sys.executable)
     done = cli("run leader-dies -- etcd", PATH=cli.directory)

@@ -11,7 +11,7 @@ import tempfile
 import time
 
 import pytest
-from lib import ENVIRONMENT, PASS, PROGRAM, USAGE, wait_for
+from lib import ENVIRONMENT, PASS, PROGRAM, USAGE, Cli, wait_for
 
 # A leads, or B once $SHARED_DIR/leader exists. Each node answers with its own address.
 ECHO = """#!/usr/bin/env python3
@@ -185,7 +185,8 @@ def test_the_statements_need_movable_addresses(start):
         assert "needs --set movable-addresses" in done.stderr
 
 
-def test_fixed_addresses_skip_the_row_and_reject_the_statement(cli):
+def test_fixed_addresses_skip_the_row_and_reject_the_statement(tmp_path):
+    cli = Cli(tmp_path)
     cli.write("echo.py", ECHO.replace("# client", "# fixed-addresses: its peers are numbers\n# client"))
     reason = "no node can change its address: its peers are numbers"
     done = cli("run --scenario '1s readdress A' -- ./echo.py")

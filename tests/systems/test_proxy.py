@@ -7,7 +7,7 @@ from unittest import mock
 
 import pytest
 from configs import DATA, BUILT_IN, altered, configured, head_values
-from lib import PASS, USAGE, needs_haproxy
+from lib import PASS, USAGE, Cli, needs_haproxy
 from ringleader import UsageError
 
 MEMBERS = {"10.0.0.1": (), "10.0.0.2": (), "10.0.0.3": ()}
@@ -258,7 +258,8 @@ def test_untestable_files_are_rejected(text, problem):
         (3, "--config lb --config ./lb", USAGE, "a proxy runs one haproxy.cfg"),
     ],
 )
-def test_the_file_decides_the_nodes(cli, servers, options, code, text):
+def test_the_file_decides_the_nodes(tmp_path, servers, options, code, text):
+    cli = Cli(tmp_path)
     cli.write("lb", listen(servers=servers))
     done = dry_run(cli, options)
     assert done.returncode == code and text in done.stderr
@@ -266,7 +267,8 @@ def test_the_file_decides_the_nodes(cli, servers, options, code, text):
 
 @needs_haproxy
 @pytest.mark.needs("redis")
-def test_haproxy_rejects_a_line_by_its_number_and_without_the_password(cli):
+def test_haproxy_rejects_a_line_by_its_number_and_without_the_password(tmp_path):
+    cli = Cli(tmp_path)
     cli.write("lb", "# a comment\n" + listen("stats auth admin:example-phrase", "example-phrase"))
     done = dry_run(cli, "--config lb")
     assert done.returncode == USAGE
