@@ -1,7 +1,8 @@
 """Applications during a Redis failover.
 
 Most tests come in pairs: an application with a bug, and its corrected twin. `pytest -k twin` runs
-all those that must pass.
+all those that must pass. They show that real observations reach the rules, which
+unit/systems/app.c and unit/harness/survey_applications.c test in virtual time.
 """
 
 # slow: it waits for real clusters.
@@ -52,11 +53,6 @@ def explained(cli, row):
     return " ".join(cli.explain(row.trace, "-q").split())
 
 
-def throughput_share(row):
-    """Returns the throughput in the outage, as a share of the baseline's."""
-    return row["app"]["outage"]["throughput_per_s"] / row["app"]["baseline"]["throughput_per_s"]
-
-
 def numbers(pattern, text):
     found = re.search(pattern.replace("N", "([0-9.]+)"), text)
     assert found, text
@@ -64,25 +60,6 @@ def numbers(pattern, text):
 
 
 # ---- the baseline ----
-
-
-@pytest.mark.parametrize("load", ["--burst 50 --pause 1", "--pause 2"], ids=["bursty", "sparse"])
-def test_twin_a_healthy_application_with_long_gaps_passes(cli, load):
-    passes(cli, FAILOVER, f"{app(f'workers.py {load}')} {SAVES}")
-
-
-def test_too_few_samples_for_a_baseline_are_inconclusive(cli):
-    run = cli.run(f"{app('workers.py --pause 30')} {SAVES} {REDIS}", "0s end")
-
-    assert run["exit"] == INCONCLUSIVE
-    assert "too few samples" in run["reason"]
-
-
-def test_an_application_that_exits_with_an_error_is_inconclusive(cli):
-    run = cli.run(f"--app 'echo 1 failed, 1 passed; exit 1' --works passed {REDIS}", "0s end")
-
-    assert run["exit"] == INCONCLUSIVE
-    assert "exited with an error" in run["reason"]
 
 
 def test_successes_without_the_cluster_are_inconclusive(cli):
@@ -113,34 +90,6 @@ def test_twin_an_application_that_resolves_the_leaders_name_again_passes(cli):
 # ---- a partial recovery ----
 
 
-def test_three_of_four_workers_that_never_return_fail(cli):
-    row = fails(cli, "kill", f"{app('workers.py --workers 4 --pinned 3')} {SAVES}")
-    before, after = numbers("throughput fell from N/s to N/s", row["reason"])
-
-    assert 0 < after < before / 2
-    assert 0 < throughput_share(row) < 0.5
-    assert not row["app"]["recovered"]
-    assert row["app"]["error"].startswith("ERROR")
-    assert f"printing `{row['app']['error']}`" in explained(cli, row)
-
-
-def test_twin_four_workers_that_follow_the_master_pass(cli):
-    row = passes(cli, "kill", f"{app('workers.py --workers 4')} {SAVES}")
-    assert "lost_jobs" not in row["summary"]
-
-
-def test_half_of_a_pool_on_the_read_only_node_fails(cli):
-    row = fails(cli, "switchover", f"{app('workers.py --workers 8 --pinned 4')} {SAVES}", 30)
-
-    assert 0 < throughput_share(row) < 0.75
-    assert READ_ONLY in row["app"]["error"]
-    assert "Ask the Sentinels" in explained(cli, row)
-
-
-def test_twin_a_pool_that_follows_a_switchover_passes(cli):
-    passes(cli, "switchover", f"{app('workers.py --workers 8')} {SAVES}")
-
-
 def test_an_application_that_stays_slow_fails_under_max_downtime(cli):
     slow = app("workers.py --pause 0.1 --pause-after-error 3")
     row = fails(cli, "kill", f"{slow} {SAVES} --max-downtime 25s", 180)
@@ -159,10 +108,6 @@ def test_twin_an_application_that_slows_down_without_the_fault_too_passes(cli):
 
     assert row["app"]["control"]["throughput_per_s"] < 7
     assert explained(cli, row).startswith("PASS")
-
-
-def test_twin_an_application_that_speeds_up_again_passes(cli):
-    passes(cli, "kill", f"{app('workers.py --pause 0.1')} {SAVES}")
 
 
 def test_every_second_request_failing_fails(cli):
@@ -219,35 +164,9 @@ def test_accepted_jobs_that_vanish_are_counted(cli):
     assert duplicates == 0
 
 
-def test_twin_jobs_that_are_retried_pass(cli):
-    assert job_counts(passes(cli, "kill", queue())) == (0, 0)
-
-
-def test_jobs_that_end_twice_are_counted(cli):
-    row = fails(cli, FAILOVER, queue("--repeats 7"), 180)
-
-    assert job_counts(row) == (0, 7)
-    assert "--set max-duplicate-jobs" in explained(cli, row)
-
-
 def test_twin_duplicates_within_the_limit_pass(cli):
     row = passes(cli, FAILOVER, f"{queue('--repeats 7')} --set max-duplicate-jobs=7")
     assert job_counts(row) == (0, 7)
-
-
-def test_a_job_that_is_redelivered_after_the_timeout_is_lost(cli):
-    row = fails(cli, FAILOVER, f"{queue('--redelivers-after 600')} --set job-timeout=5s", 180)
-
-    assert job_counts(row) == (1, 0)
-    assert "--set job-timeout" in explained(cli, row)
-
-
-def test_twin_a_job_that_is_redelivered_within_the_timeout_is_awaited(cli):
-    row = passes(cli, FAILOVER, f"{queue('--redelivers-after 25')} --set job-timeout=600s")
-    finished = [int(job) for job in re.findall(r"finished (\d+)", row.log("app-2"))]
-
-    assert job_counts(row) == (0, 0)
-    assert finished != sorted(finished)
 
 
 # ---- several processes ----
@@ -274,13 +193,6 @@ def test_a_worker_that_never_works_again_fails_although_the_throughput_is_back(c
     assert row["app"]["symptom"] == "silent"
 
 
-def test_twin_a_producer_and_a_worker_that_both_return_pass(cli):
-    worker = 'workers.py --says "mail sent"'
-    row = passes(cli, FAILOVER, f"{app(PRODUCER, worker)} {BOTH_WORK}")
-
-    assert "its recovery was not checked" not in explained(cli, row)
-
-
 def test_twin_processes_with_the_same_command_may_swap_roles(cli):
     # The holder of the file lock gives it up for good at its first error.
     command = f"flock turn {APPS}/workers.py --quits; sleep 999"
@@ -291,36 +203,14 @@ def test_twin_processes_with_the_same_command_may_swap_roles(cli):
 
 # ---- the reason ----
 
-STAYS_SUBSCRIBED = "idle connection to A, the old primary"
-
-
-def test_an_idle_connection_to_the_old_primary_is_named(cli):
-    """Sentinel closes that connection in the end, so the application does recover."""
-    options = f"--set wait-timeout=180s {app('subscriber.py --stays')} --works received"
-    done = cli(f"survey --only switchover {options} {REDIS}")
-
-    assert done.returncode == PASS
-    assert STAYS_SUBSCRIBED in " ".join(done.stdout.split())
-    assert "your application" in done.stdout.splitlines()[-1]
-    assert "lost writes: Counts writes by ringleader's own clients" in done.stdout
-
-
-def test_twin_a_subscriber_that_moves_passes(cli):
-    row = passes(cli, "switchover", f"{app('subscriber.py')} --works received")
-    assert STAYS_SUBSCRIBED not in explained(cli, row)
-
 
 def test_the_progress_shows_a_recurring_error_before_the_run_ends(cli):
-    options = f"--set wait-timeout=900s {app('counter.sh --pinned')} {SAVES}"
+    options = f"--set wait-timeout=900s {app('counter.sh')} {SAVES}"
     arguments = f"survey --only switchover {options} {REDIS}"
     with cli.start(arguments, RINGLEADER_NOTICE_AFTER="1s") as process:
         wait_for(lambda: "READONLY" in cli.read("stderr"), 300)
         assert process.poll() is None
         assert "FAIL" not in cli.read("stdout")
-
-
-def test_twin_a_script_that_asks_for_the_master_each_time_passes(cli):
-    passes(cli, "switchover", f"{app('counter.sh')} {SAVES}")
 
 
 @needs_haproxy

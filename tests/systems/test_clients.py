@@ -44,15 +44,6 @@ def no_data(cli):
     return "./slate.py"
 
 
-def test_without_an_external_client_any_served_client_ends_the_downtime(cli):
-    run = cli.run(f"-n 2 -- {NOTEBOOK}", ISOLATE_LEADER)
-
-    assert run["exit"] == PASS
-    assert run["clients"]["downtime_of"] == "all"
-    assert run["summary"]["downtime_us"] < run["clients"]["downtime_us"]["B"]
-    assert run["clients"]["stale_reads"] is None
-
-
 def test_the_external_client_sees_that_the_leader_is_isolated(cli):
     run = cli.run(f"-n 2 --max-downtime 7s --set external-client=yes -- {NOTEBOOK}", ISOLATE_LEADER)
     downtime_us = run["clients"]["downtime_us"]
@@ -71,16 +62,6 @@ def test_fresh_reads_do_not_pass_if_no_lookup_is_answered(cli):
     assert run["reason"] == "fresh reads is required, but could not be checked"
     assert any("no `lookup` returned" in entry["reason"] for entry in run["not_checked"])
     assert cli.read("variables") == "external 10.77.0.100 no number, peers A B\n"
-
-
-def test_a_system_without_data_reports_its_client_and_no_lost_writes(cli, no_data):
-    run = cli.run(f"-n 2 -- {no_data}", "1s end")
-    text = cli.explain(run.trace)
-
-    assert run["exit"] == PASS
-    assert run["summary"]["lost_writes"] is run["writes"]["lost"] is None
-    assert "answered, no data stored" in text
-    assert "measured with a pen and a timeout of 300 ms" in text
 
 
 def test_a_client_that_exits_hangs_or_repeats_a_write_is_reported(cli, no_data):

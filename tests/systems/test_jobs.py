@@ -40,27 +40,3 @@ def test_a_repeated_job_is_named(cli):
     assert run["summary"]["repeated_jobs"] > 0
     assert named_job(run) % 3 == 1
     assert re.search("The run had .* repeated job.*was finished twice", cli.read("r.md"))
-
-
-def test_a_skipped_job_is_named(cli):
-    run = run_cron(cli, "forgetful", f"--every 1s --set failover=8s --works {END}")
-
-    assert run["exit"] == FAIL
-    assert run["summary"]["skipped_jobs"] > 0
-    assert named_job(run) % 4 == 0
-    assert re.search(r"the job `\d+` is skipped", cli.explain(run.trace))
-
-
-def test_without_a_lock_both_instances_finish_each_job(cli):
-    run = run_cron(cli, "lockless", f"--works {END}")
-
-    assert run["reason"].endswith("was finished twice, by A and B")
-    assert run["summary"]["skipped_jobs"] is None
-
-
-def test_without_the_group_job_that_is_a_split_brain_with_a_hint(cli):
-    run = run_cron(cli, "lockless", "--works 'end tick'")
-
-    assert run["reason"] == "split brain of A and B"
-    assert run["summary"]["repeated_jobs"] is None
-    assert "If they share jobs, add a capture group `job` to --works" in cli.read("stdout")

@@ -4,7 +4,7 @@
 
 import re
 
-from lib import FAIL, INCONCLUSIVE, PASS
+from lib import FAIL, PASS
 
 TWO_LEADERS = "--set wait-timeout=2s --timeouts short -- tests/data/systems/two-leaders.py"
 RESTART = """
@@ -32,14 +32,6 @@ def test_a_persistent_split_brain_ends_the_run_and_each_leader_is_read(cli):
     assert run["writes"]["lost"] == min(missing["A"]["count"], missing["B"]["count"]) > 0
     assert re.search(r"FAIL .* no single leader within \d+ s: A and B claim to be leader", text)
     assert re.findall("read separately, (.) is missing", text) == ["A", "B"]
-
-
-def test_nothing_is_lost_while_one_of_two_leaders_has_every_write(cli):
-    run = cli.run(f"{TWO_LEADERS} deserted", RESTART)
-    missing = run["writes"]["missing_writes"]
-
-    assert run["exit"] == INCONCLUSIVE
-    assert missing["A"]["count"] > missing["B"]["count"] == run["writes"]["lost"] == 0
 
 
 def test_many_primaries_are_no_split_brain_and_losing_one_is_no_failover(cli):

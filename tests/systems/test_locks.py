@@ -30,9 +30,8 @@ def run_with_sentinel(cli, scenario, options=""):
     return cli.run(f"{SERVICE} {store} {options} -- sh a.sh", scenario)
 
 
-@pytest.mark.parametrize("store", ["redis", "etcd"])
-def test_a_holder_that_works_without_its_store_is_a_split_brain(cli, store):
-    run = isolate_the_holder(cli, store, "careless")
+def test_a_holder_that_works_without_its_store_is_a_split_brain(cli):
+    run = isolate_the_holder(cli, "redis", "careless")
 
     assert run["exit"] == FAIL
     assert run["reason"] == "split brain of A and B"

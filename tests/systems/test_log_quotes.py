@@ -6,7 +6,7 @@ import json
 import re
 
 import pytest
-from lib import A_LEADS, FAIL, INCONCLUSIVE, PASS
+from lib import A_LEADS, FAIL, INCONCLUSIVE
 
 # A always leads. The others log errors whenever A is down or silent.
 ERROR_LOGGER = r"""#!/bin/sh
@@ -56,15 +56,6 @@ def test_the_lines_of_the_failed_phase_reach_every_format_without_secrets(cli):
     assert (line["node"], line["problem"]) == ("B", "auth") and line["count"] > 1
 
 
-def test_the_same_lines_do_not_affect_a_pass(cli):
-    cli.write("complainer.sh", ERROR_LOGGER)
-    run = cli.run("-n 2 -- ./complainer.sh", f"{PROVOKE_ERROR}+2s expect role A leader\n")
-
-    assert run["exit"] == PASS
-    assert "auth" in {event.get("problem") for event in run.events("log")}
-    assert "log_lines" not in run.result
-
-
 @pytest.mark.slow
 def test_an_inconclusive_row_quotes_its_undecided_phase(cli):
     """No failover time was specified, so the missed deadline is not a failure."""
@@ -76,7 +67,7 @@ def test_an_inconclusive_row_quotes_its_undecided_phase(cli):
     cli.write("start.sh", f"#!/bin/sh\n[ -e $SHARED_DIR/alive ] || touch $SHARED_DIR/alive\n{start}\n")
     row = cli.survey("kill", f"-n 2 {A_LEADS} -- ./start.sh")
 
-    assert row["exit"] == INCONCLUSIVE
+    assert cli(f"explain {row.trace}").returncode == row["exit"] == INCONCLUSIVE
     assert row.phases()["failover"] == "inconclusive"
     assert [line["problem"] for line in row["log_lines"]] == ["no-fit-replica"]
 

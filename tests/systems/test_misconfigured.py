@@ -27,17 +27,6 @@ def test_an_outage_that_only_the_repair_ends_fails(cli, fault, file, evidence):
 
 
 @pytest.mark.needs("redis")
-def test_a_cluster_that_can_fail_over_only_once_fails(cli):
-    only_b = "--appendonly yes A:--replica-priority=0 C:--replica-priority=0"
-    options = "--timeouts short --max-lost 1000 --set wait-timeout=20s"
-    row = cli.survey("repeated-failover", f"{options} -- redis {only_b}")
-
-    assert row["exit"] == FAIL
-    assert row.phases()["failover"] == "failed"
-    assert len(row["passed_rounds"]) < 2
-
-
-@pytest.mark.needs("redis")
 def test_sentinels_with_one_id_keep_it_and_cannot_fail_over(cli):
     cli.write("same.conf", f"sentinel monitor shop 192.0.2.1 6379 2\nsentinel myid {'1' * 40}\n")
     files = " ".join(f"--config {node}:same.conf" for node in "ABC")

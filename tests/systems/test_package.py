@@ -47,6 +47,11 @@ class AllSystems(unittest.TestCase):
             self.assertIn("Options", usage.help_text(kind()))
             exec(usage.subclass(kind()), {"__name__": "mine"})
 
+    def test_redis_recommends_min_replicas_only_if_it_is_not_set(self):
+        advice = BUILT_IN["redis"].advice
+        for text in advice.lost_writes, advice.split_brain:
+            self.assertIn("see `min-replicas-to-write` [min-replicas-to-write=0|];", text)
+
     def test_a_file_for_another_system_gives_no_traceback(self):
         texts = {path.name: path.read_text() for path in DATA.glob("configs/*")}
         texts |= {f"half of {name}": text[: len(text) // 2] for name, text in texts.items()}

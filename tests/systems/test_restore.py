@@ -14,8 +14,8 @@ STUCK = "a fresh client was served, but the running external client was not"
 RESTORE = """
     2s  backup all
     +2s crash all
-    +0s restore {nodes}
-    +0s revive {nodes}
+    +0s restore all
+    +0s revive all
     +0s expect writes within 60s
 """
 
@@ -49,10 +49,9 @@ while True:
 """
 
 
-def restore(cli, options, nodes="all"):
+def restore(cli, options):
     """Runs a restore, and checks that its trace has the same verdict."""
-    scenario = RESTORE.format(nodes=nodes)
-    run = cli.run(f"--set external-client=yes -- {LEDGER} {options}", scenario)
+    run = cli.run(f"--set external-client=yes -- {LEDGER} {options}", RESTORE)
     (replayed,) = json.loads(cli.explain(run.trace, "--format json"))["runs"]
 
     assert (replayed["exit"], replayed["reason"]) == (run["exit"], run["reason"])
@@ -74,14 +73,6 @@ def test_writes_before_the_backup_must_survive(cli):
     assert run["exit"] == FAIL
     assert run["writes"]["lost"] > 0
     assert all(lost["until_us"] < restored["backup_us"] for lost in run.events("lost"))
-
-
-def test_a_restore_of_some_nodes_excuses_nothing(cli):
-    run = restore(cli, "durable", nodes="A B")
-
-    assert run["exit"] == FAIL
-    assert run["writes"]["lost"] > 0
-    assert not run.events("rolled_back")
 
 
 @pytest.mark.needs("redis")

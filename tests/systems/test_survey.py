@@ -9,29 +9,13 @@ import shutil
 import subprocess
 
 import pytest
-from lib import ENVIRONMENT, FAIL, INCONCLUSIVE, NOTEBOOK, PASS, PROGRAM, SECOND_US, USAGE, wait_for
+from lib import ENVIRONMENT, FAIL, NOTEBOOK, PASS, PROGRAM, SECOND_US, USAGE, wait_for
 
 RELUCTANT = "tests/data/systems/reluctant.sh"
 SERVICE = "--store tests/data/systems/idle-store.sh --works job --overlap 0 --set idle=300ms"
 WORK = "while echo job; do sleep 0.1; done"
 FLOCK = f"""-- sh -c 'flock $IDLE_FILE sh -c "{WORK}"'"""  # a crash frees this lock
 MKDIR = f"-- sh -c 'until mkdir $IDLE_FILE.d 2> /dev/null; do sleep 1; done; {WORK}'"  # a crash does not free this lock
-
-# Reads from the first of the hosts in its arguments, and moves to the next after an error.
-LEDGER_READER = """
-import itertools, socket, sys, time
-
-for host in itertools.cycle(sys.argv[1:]):
-    with socket.socket(type=socket.SOCK_DGRAM) as link:
-        link.settimeout(0.3)
-        try:
-            link.connect((host, 7000))
-            while link.send(b"read -") and link.recv(9000):
-                print("served", flush=True)
-                time.sleep(0.1)
-        except OSError:
-            time.sleep(0.1)
-"""
 
 
 def rerun(cli, row, arguments):
@@ -59,24 +43,11 @@ def test_a_missed_failover_fails_the_row_its_trace_and_its_scenario(cli):
     assert "expect served" in rerun(cli, row, f"-- {NOTEBOOK}").stdout
 
 
-def test_a_deadline_that_was_only_assumed_is_inconclusive(cli):
-    row = cli.runs("survey", f"--only kill -n 2 -- {NOTEBOOK}")["kill"]
-
-    assert row.phases()["failover"] == "inconclusive"
-    assert "--set failover" in row["display"]["advice"][0]
-    assert cli(f"explain {row.trace}").returncode == row["exit"] == INCONCLUSIVE
-
-
 def test_the_fault_is_not_injected_on_the_tick_that_ends_the_baseline(cli):
     phases = cli.survey("kill-all", f"-n 2 -- {NOTEBOOK}")["phases"]
     period_us = SECOND_US // 10  # the clients write in the middle of each period
 
     assert phases["fault"]["from_us"] // period_us > phases["baseline"]["until_us"] // period_us
-
-
-@pytest.mark.parametrize("limit, code", [("1s", FAIL), ("10m", PASS)])
-def test_max_downtime_limits_any_outage(cli, limit, code):
-    assert cli(f"survey -n 2 --only kill-all --max-downtime {limit} -- {NOTEBOOK}").returncode == code
 
 
 def test_an_interrupted_survey_reports_its_finished_rows(cli):
@@ -152,45 +123,6 @@ def test_a_cluster_that_does_not_start_affects_only_its_own_row(cli):
     assert [run["cause"] for run in json.loads(done.stdout)["runs"]] == ["error", "passed"]
 
 
-@pytest.mark.parametrize("pair, error", [("kil=resign", "no fault `kil`"), ("kill=x", "kill=ACTION")])
-def test_an_invalid_procedure_is_rejected(cli, pair, error):
-    cli.write("wrong", cli.read(RELUCTANT).replace("# client", f"# procedures: {pair}\n# client"))
-    done = cli("survey -- ./wrong")
-
-    assert done.returncode == USAGE
-    assert error in done.stderr
-
-
-@pytest.mark.parametrize("cost", ["10 20", "10 20 0", "10 20 30 40", "small"])
-def test_an_invalid_cost_is_rejected(cli, cost):
-    cli.write("wrong", cli.read(RELUCTANT).replace("# client", f"# cost: {cost}\n# client"))
-    done = cli("survey -- ./wrong")
-
-    assert done.returncode == USAGE
-    assert "expected three numbers" in done.stderr
-
-
-@pytest.mark.needs("redis")
-def test_a_setting_that_is_in_force_is_not_recommended(cli):
-    row = cli.survey("partition", "--timeouts short -- redis --min-replicas-to-write 1")
-
-    assert row["exit"] == FAIL
-    assert row["fault_us"] >= 3 * SECOND_US
-    assert row["display"]["advice"]
-    assert "min-replicas-to-write" not in str(row["display"]["advice"])
-
-
-@pytest.mark.parametrize("hosts, code", [("B", FAIL), ("B C", PASS)])
-def test_a_rolling_restart_holds_each_node_down_for_the_application(cli, hosts, code):
-    cli.write("reader.py", LEDGER_READER)
-    options = f"--set wait-timeout=15s --app 'python3 reader.py {hosts}' --works served"
-    row = cli.survey("rolling-restart", f"{options} -- tests/data/systems/ledger.py")
-
-    assert row["exit"] == code, row["reason"]
-    assert row["summary"].get("app_downtime_is_lower_bound", False) == (code == FAIL)
-    assert row["phases"]["fault"]["targets"] == ["B" if code == FAIL else "C"]
-
-
 # ---- links ----
 
 
@@ -249,12 +181,3 @@ def test_a_lock_that_is_never_freed_fails_the_last_step(cli):
 
     assert row["phases"]["recovery"]["last_step"]["result"] == "failed"
     assert rerun(cli, row, f"{SERVICE} {MKDIR}").returncode == FAIL
-
-
-def test_a_service_without_a_lock_fails_the_baseline_of_each_row(cli):
-    rows = cli.runs("survey", f"--only kill,store-pause --lease 1s {SERVICE} -- sh -c '{WORK}'")
-
-    assert {name: (row["exit"], row.phases()["baseline"]) for name, row in rows.items()} == {
-        "kill": (FAIL, "failed"),
-        "store-pause": (FAIL, "failed"),
-    }

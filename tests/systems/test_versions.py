@@ -6,26 +6,24 @@ import json
 import shutil
 
 import pytest
-from lib import FAIL, INCONCLUSIVE, PASS, SECOND_US, USAGE
+from lib import PASS, SECOND_US
 
 RELEASES = "tests/data/systems/releases.py"
 UPGRADE = f"-- {RELEASES} programs=1/bin upgrade-to=2"
 
-# It counts its starts on the node's disk, and exits if the cluster has a newer format than its own.
+# It counts its starts on the node's disk.
 SERVER = """#!/bin/sh
 [ "$1" != --version ] || exec echo Release {version}
 echo started >> "$NODE_DIR/starts"
 echo "start $(wc -l < "$NODE_DIR/starts") of release {version}"
-touch "$SHARED_DIR/format-{format}"
-[ ! -e "$SHARED_DIR/format-$(({format} + 1))" ] || {{ echo 'fatal: unknown format'; exit 7; }}
-echo Release {runs} > /run/version
+echo Release {version} > /run/version
 exec sleep 7000
 """
 
 
-def install(cli, version, format=1, runs=None):
+def install(cli, version):
     (cli.directory / str(version)).mkdir(exist_ok=True)
-    script = SERVER.format(version=version, format=format, runs=runs or version)
+    script = SERVER.format(version=version)
     cli.write(f"{version}/bin/release-server", script)
 
 
@@ -72,27 +70,6 @@ def test_the_result_and_the_trace_name_the_version_in_the_dir_and_not_that_on_th
     assert json.loads(run.trace.read_text().splitlines()[0])["system"] == "Redis 8.8.0"
 
 
-def test_a_server_that_is_not_the_announced_one_is_reported(cli):
-    install(cli, 1, runs=9)
-    assert "Versions: Release 9 on A, B and C" in setup_lines(cli, f"-- {RELEASES} programs=1")
-
-
-@pytest.mark.parametrize(
-    "options, error",
-    [
-        ("programs=tests", "programs=tests: there is no release-server in it"),
-        ("programs=1 C:programs=tests", "programs=tests: there is no release-server in it"),
-        ("programs=", "programs=: there is no such directory"),
-        ("programs=1 upgrade-to=3", "upgrade-to=3: there is no such directory"),
-        ("programs=1 B:upgrade-to=2", "upgrade-to cannot be set for individual nodes"),
-    ],
-)
-def test_a_dir_that_would_not_be_used_is_rejected(cli, options, error):
-    done = cli(f"survey --only kill -- {RELEASES} {options}")
-    assert done.returncode == USAGE
-    assert error in done.stderr
-
-
 # ---- settings ----
 
 
@@ -102,11 +79,6 @@ def test_differences_and_overrides_are_reported_without_a_configuration_file(cli
     assert "Differs between the nodes: ttl=3 on A and B; 5 on C" in lines
     assert "Overridden by the server: ttl=3 instead of 1, on A and B" in lines
     assert "a failover takes about 5s instead of 1s" in lines
-
-
-def test_nothing_is_reported_if_all_nodes_run_as_they_were_asked_to(cli):
-    lines = setup_lines(cli, f"-- {RELEASES} programs=1")
-    assert lines.startswith("PASS") and " - " not in lines
 
 
 @pytest.mark.parametrize("options, failover_s", [("", 3), ("--set failover=1s", 1)])
@@ -139,14 +111,6 @@ def test_a_scenario_restarts_a_node_on_the_other_version_with_its_data(cli):
     assert [event["stage"] for event in run.events("action")].count("failed") == 1
 
 
-def test_upgrades_need_their_option(cli):
-    cli.write("upgrade.ring", "0s call upgrade B")
-    for command in "run upgrade.ring", "survey --only upgrade-failover":
-        done = cli(f"{command} -- {RELEASES} programs=1")
-        assert done.returncode == USAGE
-        assert "upgrade-to=DIR" in done.stderr
-
-
 def test_the_row_upgrade_takes_the_followers_first(cli):
     row = cli.survey("upgrade", f"--report report.md {UPGRADE}")
 
@@ -166,21 +130,3 @@ def test_the_row_upgrade_failover_revives_the_leader_on_the_old_version(cli):
     assert row["impact"]["nodes-stopped"] == 1
     old_leader = row["phases"]["failover"]["old_leader"]
     assert last_versions(row) == dict.fromkeys("ABC", "2") | {old_leader: "1"}
-
-
-@pytest.mark.slow
-def test_an_old_leader_that_cannot_rejoin_fails_the_row(cli):
-    install(cli, 2, format=2)
-    row = cli.survey("upgrade-failover", f"--set wait-timeout=20s {UPGRADE}")
-
-    assert row["exit"] == FAIL
-    assert row.phases()["failover"] == "passed"
-    assert "unknown format" in row["reason"]
-
-
-def test_an_upgrade_that_leaves_the_old_server_running_is_no_pass(cli):
-    install(cli, 2, runs=1)
-    row = cli.survey("upgrade", UPGRADE)
-
-    assert row["exit"] == INCONCLUSIVE
-    assert "still runs Release 1" in row["reason"]

@@ -5,7 +5,6 @@ The queue is a directory, so that the writes that Redis loses in a failover cost
 
 import argparse
 import itertools
-import math
 import time
 from pathlib import Path
 
@@ -16,7 +15,6 @@ parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("role", choices=["producer", "worker"])
 parser.add_argument("--drops", action="store_true", help="bug: a job that fails is forgotten")
 parser.add_argument("--repeats", type=int, default=0, help="so many run again after an outage")
-parser.add_argument("--redelivers-after", type=float, default=0, help="seconds, the first to fail")
 options = parser.parse_args()
 
 QUEUE = Path("/run/queue")
@@ -33,22 +31,19 @@ def produce():
 def work():
     master = cluster.client_of_master()
     finished = []
-    late_job, due = None, -math.inf
+    has_repeated = False
 
     while True:
         time.sleep(0.05)
         for job in sorted(int(path.name) for path in QUEUE.iterdir()):
-            if job == late_job and time.monotonic() < due:
-                continue
-
             try:
                 master.sadd("results", job)
             except redis.RedisError as error:
                 cluster.log(f"ERROR {error}")
                 if options.drops:
                     (QUEUE / str(job)).unlink()
-                if late_job is None and len(finished) >= options.repeats:
-                    late_job, due = job, time.monotonic() + options.redelivers_after
+                if not has_repeated and len(finished) >= options.repeats:
+                    has_repeated = True
                     for again in finished[len(finished) - options.repeats :]:
                         (QUEUE / str(again)).touch()
                 break

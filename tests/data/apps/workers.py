@@ -11,7 +11,6 @@ import redis
 
 parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("--workers", type=int, default=1)
-parser.add_argument("--burst", type=int, default=1, help="orders between two pauses")
 parser.add_argument("--pause", type=float, default=0.2, help="in seconds")
 parser.add_argument("--says", default="order saved")
 parser.add_argument("--proxy", action="store_true", help="connect to localhost")
@@ -36,9 +35,8 @@ def work(client):
     pause_s, has_saved = options.pause, False
     while True:
         try:
-            for _ in range(options.burst):
-                cluster.log(f"{options.says}: {client.incr('orders')}")
-                has_saved = True
+            cluster.log(f"{options.says}: {client.incr('orders')}")
+            has_saved = True
         except redis.RedisError as error:
             cluster.log(f"ERROR {error}")
             pause_s = options.pause_after_error or pause_s

@@ -4,8 +4,6 @@
 MODE is one of:
     once         each tick runs once, possibly late; every fourth takes longer than the period
     again        with every third tick an earlier one runs again, as if its acknowledgement was lost
-    forgetful    every fourth tick is claimed and does not run
-    lockless     each instance runs each tick
 """
 import itertools
 import socket
@@ -30,12 +28,12 @@ def run(tick, periods=0.15):
 
 for tick in itertools.count(int(time.time() / PERIOD_S) + 1):
     time.sleep(max(tick * PERIOD_S - time.time(), 0))
-    if MODE != "lockless" and not claim(tick):
+    if not claim(tick):
         continue
 
     if MODE == "once" and tick % 4 == 0:
         run(tick, 1.75)
-    elif MODE != "forgetful" or tick % 4 != 0:
+    else:
         run(tick)
     if MODE == "again" and tick % 3 == 0:
         run(tick - 2)
