@@ -630,6 +630,7 @@ static inline void end_run(void) {
 static inline struct expected_row read_expected(const char *name, const char *terms) {
     static struct expected_file file;
     FILE *temp = tmpfile();
+    REQUIRE(temp != NULL);
     fprintf(temp, "%s %.*s\n", name, (int)strcspn(terms, "]"), terms);
     rewind(temp);
 
