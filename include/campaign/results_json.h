@@ -10,8 +10,9 @@
 /* Writes the results.  Call results_conclude() first. */
 void results_json_write(const struct results *results, FILE *file);
 
-/* Parses `object`, which must be valid JSON.  `kinds` is a NULL-terminated list of the accepted
- * kinds of results.  The caller frees *out even after an error.  Errors: ERR_USAGE. */
+/* Parses `object`, which must be valid JSON, in the current format or an older one.  `kinds` is a
+ * NULL-terminated list of the accepted kinds of results.  The caller frees *out even after an
+ * error.  Errors: ERR_USAGE. */
 enum err results_json_read(const char *object, const struct results_kind *const kinds[],
                            struct results *out, struct err_info *info);
 

@@ -1,4 +1,5 @@
-/* Serializes results as JSON.  The same field tables drive writing and reading. */
+/* Serializes results as JSON.  The same field tables drive writing and reading.  Users store these
+ * files: before you change a key, see results_upgrade.h. */
 #include "campaign/results_json.h"
 
 #include <inttypes.h>
@@ -8,6 +9,7 @@
 #include <string.h>
 
 #include "campaign/results.h"
+#include "campaign/results_upgrade.h"
 #include "campaign/run.h"
 #include "core/base/error.h"
 #include "core/base/json.h"
@@ -108,6 +110,7 @@ static const struct saved_field summary_fields[] = {
     { "downtime_us", SAVED_MEASURED, ALWAYS(summary, downtime_us) },
     { "split_brain_us", SAVED_MEASURED, ALWAYS(summary, split_brain_us) },
     { "lost_writes", SAVED_MEASURED, ALWAYS(summary, lost_writes) },
+    { "repeated_writes", SAVED_MEASURED, IF_SET(summary, repeated_writes) },
     { "repeated_jobs", SAVED_MEASURED, IF_SET(summary, jobs.repeated) },
     { "skipped_jobs", SAVED_MEASURED, IF_SET(summary, jobs.skipped) },
     { SUMMARY_APP_KEY, SAVED_COUNT, IF_SET(summary, app.downtime_us) },
@@ -346,6 +349,7 @@ void results_json_write(const struct results *results, FILE *file) {
 
     writer_begin(&out, NULL, '{');
     writer_put(&out, RESULTS_KEY, results->kind->name);
+    writer_put(&out, RESULTS_FORMAT_KEY, RESULTS_FORMAT);
     write_fields(&out, head_fields, results);
     writer_put(&out, "complete", results_are_complete(results));
     writer_put(&out, "verdict", verdict_label(results->exit_code));
@@ -401,11 +405,9 @@ static void check_key(struct results_reader *self, const char *key, bool is_vali
         self->invalid_key = key;
 }
 
-/* Returns the value of `key`, or "null" if it is missing. */
-static const char *member_of(const char *object, const char *key) {
-    const char *value = json_type_of(object) == JSON_OBJECT ? json_find(object, key) : NULL;
-
-    return value != NULL ? value : "null";
+/* A member that may be null must still be there: otherwise a renamed one would read as null. */
+static void require_key(struct results_reader *self, const char *object, const char *key) {
+    check_key(self, key, json_type_of(object) == JSON_OBJECT && json_find(object, key) != NULL);
 }
 
 static bool string_equals(const char *value, const char *expected) {
@@ -492,7 +494,9 @@ static bool read_field(struct results *results, const struct saved_field *field,
 static void read_fields(struct results_reader *self, const char *object,
                         const struct saved_field *field, void *owner) {
     for (; field->key != NULL; field++) {
-        const char *value = member_of(object, field->key);
+        const char *value = json_member_or_null(object, field->key);
+        if (!field->is_optional)
+            require_key(self, object, field->key);
         if (!field->is_optional || field->type == SAVED_MEASURED ||
             json_type_of(value) != JSON_NULL)
             check_key(self, field->key,
@@ -514,10 +518,10 @@ static const char *copy_object(struct results *results, const char *object) {
 
 /* `object` is the JSON object of an entry, or its "store" member. */
 static void read_summary(struct results_reader *self, const char *object, struct summary *out) {
-    const char *summary = member_of(object, "summary");
-    read_fields(self, member_of(object, "display"), display_summary_fields, out);
+    const char *summary = json_member_or_null(object, "summary");
+    read_fields(self, json_member_or_null(object, "display"), display_summary_fields, out);
     read_fields(self, summary, summary_fields, out);
-    out->has_load_data = json_type_of(member_of(summary, "machine_busy")) == JSON_BOOL;
+    out->has_load_data = json_type_of(json_member_or_null(summary, "machine_busy")) == JSON_BOOL;
 }
 
 static void read_entry(struct results_reader *self, const char *object) {
@@ -528,16 +532,18 @@ static void read_entry(struct results_reader *self, const char *object) {
     check_key(self, "expectation",
               entry->expectation == EXPECTATION_NONE ||
                   (entry->exit_code == EXIT_PASS && !entry->is_skipped));
-    read_fields(self, member_of(object, "display"), display_flags, entry);
-    read_fields(self, member_of(object, "display"), display_fields, entry);
+    read_fields(self, json_member_or_null(object, "display"), display_flags, entry);
+    read_fields(self, json_member_or_null(object, "display"), display_fields, entry);
     read_summary(self, object, &entry->summary);
-    entry->has_store_summary = json_type_of(member_of(object, "store")) == JSON_OBJECT;
+    entry->has_store_summary = json_type_of(json_member_or_null(object, "store")) == JSON_OBJECT;
     if (entry->has_store_summary)
-        read_summary(self, member_of(object, "store"), &entry->store_summary);
+        read_summary(self, json_member_or_null(object, "store"), &entry->store_summary);
 
     for (int i = 0; i < ENTRY_METRICS_MAX && results->kind->metric_keys[i] != NULL; i++) {
         const char *key = results->kind->metric_keys[i];
-        check_key(self, key, read_measured(member_of(object, key), INT64_MAX, &entry->metrics[i]));
+        require_key(self, object, key);
+        check_key(self, key,
+                  read_measured(json_member_or_null(object, key), INT64_MAX, &entry->metrics[i]));
     }
 
     entry->loaded_json = copy_object(results, object);
@@ -545,24 +551,27 @@ static void read_entry(struct results_reader *self, const char *object) {
 
 static void read_totals(struct results_reader *self, const char *object) {
     struct results *results = self->results;
-    const char *totals = member_of(object, "totals");
-    const char *unchecked = member_of(object, "never_checked");
+    const char *totals = json_member_or_null(object, "totals");
+    const char *unchecked = json_member_or_null(object, "never_checked");
 
     for (int i = 0; i < RESULTS_TOTALS_MAX && results->kind->totals[i].key != NULL; i++) {
         const char *key = results->kind->totals[i].key;
         check_key(self, key,
-                  json_parse_integer(member_of(totals, key), 0, INT64_MAX, &results->totals[i]));
+                  json_parse_integer(json_member_or_null(totals, key), 0, INT64_MAX,
+                                     &results->totals[i]));
     }
 
     results->has_checked = json_type_of(unchecked) == JSON_OBJECT;
     for (enum property i = 0; i < property_count_in_use(); i++)
-        (void)read_text_field(results, SAVED_STRING, member_of(unchecked, property_info(i)->title),
+        (void)read_text_field(results, SAVED_STRING,
+                              json_member_or_null(unchecked, property_info(i)->title),
                               &results->unchecked_reasons[i]);
 }
 
-enum err results_json_read(const char *object, const struct results_kind *const kinds[],
-                           struct results *out, struct err_info *info) {
-    while (*kinds != NULL && !string_equals(member_of(object, RESULTS_KEY), (*kinds)->name))
+static enum err read_results(const char *object, const struct results_kind *const kinds[],
+                             struct results *out, struct err_info *info) {
+    while (*kinds != NULL &&
+           !string_equals(json_member_or_null(object, RESULTS_KEY), (*kinds)->name))
         kinds++;
     results_init(out, *kinds);
     if (*kinds == NULL)
@@ -572,10 +581,10 @@ enum err results_json_read(const char *object, const struct results_kind *const 
     read_fields(&self, object, head_fields, out);
     check_key(&self, "shard", out->shard.index >= 1 && out->shard.index <= out->shard.count);
     read_totals(&self, object);
-    if (json_type_of(member_of(object, "inputs")) == JSON_OBJECT)
-        out->inputs_json = copy_object(out, member_of(object, "inputs"));
+    if (json_type_of(json_member_or_null(object, "inputs")) == JSON_OBJECT)
+        out->inputs_json = copy_object(out, json_member_or_null(object, "inputs"));
 
-    const char *runs = member_of(object, "runs");
+    const char *runs = json_member_or_null(object, "runs");
     check_key(&self, "runs", json_type_of(runs) == JSON_ARRAY);
     for (struct json_member run; self.invalid_key == NULL && json_next(&runs, &run);)
         read_entry(&self, run.value);
@@ -585,4 +594,16 @@ enum err results_json_read(const char *object, const struct results_kind *const 
                             "`%s` is missing, or is not in the format that %s writes",
                             self.invalid_key, program_version);
     return ERR_NONE;
+}
+
+enum err results_json_read(const char *object, const struct results_kind *const kinds[],
+                           struct results *out, struct err_info *info) {
+    char *upgraded = NULL;
+    results_init(out, NULL);
+    enum err err = results_upgrade(object, &upgraded, info);
+    if (err == ERR_NONE)
+        err = read_results(upgraded, kinds, out, info);
+
+    free(upgraded);
+    return err;
 }

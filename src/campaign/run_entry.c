@@ -350,9 +350,10 @@ static void write_extra_json(const void *context, struct writer *out) {
 
     /* Unlike the summary, these metrics include every leadership claim and the first election. */
     if (!report->omits_role_outages) {
-        writer_put(out, "outage_us", result->availability.longest_leaderless.length_us);
-        writer_put(out, "outage_from_us", result->availability.longest_leaderless.from_us);
-        writer_put(out, "two_leaders_us", result->availability.overlap_us);
+        writer_put(out, "longest_leaderless_us", result->availability.longest_leaderless.length_us);
+        writer_put(out, "longest_leaderless_from_us",
+                   result->availability.longest_leaderless.from_us);
+        writer_put(out, "claim_overlap_us", result->availability.overlap_us);
     }
 
     if (report->write_result != NULL && run->spec.collects_details)

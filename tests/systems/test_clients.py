@@ -96,7 +96,7 @@ def test_a_leader_with_a_hung_disk_is_an_outage(cli, mode):
     """
     run = cli.run(f"--max-downtime 3s -- {NOTEBOOK} {mode}", scenario)
 
-    assert run["outage_us"] == run["writes"]["lost"] == 0  # it was the leader throughout
+    assert run["longest_leaderless_us"] == run["writes"]["lost"] == 0  # it was the leader throughout
     assert run.has_failure("downtime limit")
     assert run.has_failure("outage below")
     assert run.has_failure("no write succeeded")

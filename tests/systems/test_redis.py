@@ -60,7 +60,7 @@ class TestPartition:
         assert run["exit"] == FAIL
         assert run.has_failure("acknowledge writes at the same time")
         assert run.has_failure("found lost, written to A from")
-        assert run["two_leaders_us"] > 0
+        assert run["claim_overlap_us"] > 0
         assert run["writes"]["two_writers_us"] > 0
         assert run["writes"]["lost"] > 0
 

@@ -42,6 +42,8 @@ bool json_next(const char **cursor, struct json_member *out);
 
 /* Returns the value of the object's first member with this name, or NULL. */
 const char *json_find(const char *object, const char *name);
+/* Like json_find(), but returns "null" if the member is missing or `object` is of another type. */
+const char *json_member_or_null(const char *object, const char *name);
 /* Parses an integer from min to max.  On failure returns false and leaves *out unchanged. */
 bool json_parse_integer(const char *value, int64_t min, int64_t max, int64_t *out);
 /* Decodes a string; U+0000 and lone surrogates become U+FFFD. */

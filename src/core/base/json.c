@@ -234,7 +234,7 @@ static const char *end_of_value(const char *at) {
     if (*at == '"')
         return end_of_string(at);
     if (*at != '{' && *at != '[') {
-        while (!is_blank(*at) && *at != ',' && *at != '}' && *at != ']')
+        while (*at != '\0' && !is_blank(*at) && *at != ',' && *at != '}' && *at != ']')
             at++;
         return at;
     }
@@ -286,6 +286,11 @@ const char *json_find(const char *object, const char *name) {
             return member.value;
     }
     return NULL;
+}
+
+const char *json_member_or_null(const char *object, const char *name) {
+    const char *value = json_type_of(object) == JSON_OBJECT ? json_find(object, name) : NULL;
+    return value != NULL ? value : "null";
 }
 
 bool json_parse_integer(const char *value, int64_t min, int64_t max, int64_t *out) {

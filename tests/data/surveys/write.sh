@@ -5,8 +5,9 @@
 run() {
     printf '{%s"name":"%s","group":"%s","position":%d,"seed":"1","exit":%d,"cause":"passed","t_us":1,"reason":"",' \
         "${5:+$5,}" "$1" "$1" "$(printf %s "$1" | cksum | cut -c 1-6)" "$2"
-    printf '"summary":{%s"downtime_us":%d,"split_brain_us":0,"lost_writes":%s},' "${6:+$6,}" $(($3 * 1000000)) "$4"
-    printf '"fault_began_us":1,"display":{"measured":true,"leadership":"moved"}}'
+    printf '"summary":{%s"failover_us":null,"downtime_us":%d,"split_brain_us":0,"lost_writes":%s},' "${6:+$6,}" $(($3 * 1000000)) "$4"
+    printf '"fingerprint":null,"fault_began_us":1,"last_step_us":null,"longest_outage_us":null,'
+    printf '"display":{"measured":true,"leadership":"moved"}}'
 }
 
 # kinds NAME...: the member of a run that names its kinds of failure

@@ -52,7 +52,7 @@ class Trial:
         yield from REASONS.errors(self.row["reason"], self.metrics)
         yield from summary_errors(self.row["summary"], self.metrics)
         yield from metric_errors(self.numbers, self.metrics)
-        for key, value in ("two_leaders_us", self.metrics.claimed_us()), ("elections", len(takeovers(self.cluster))):
+        for key, value in ("claim_overlap_us", self.metrics.claimed_us()), ("elections", len(takeovers(self.cluster))):
             yield from require(self.row[key] == value, f"{key}: {self.row[key]}", (value, self))
 
 

@@ -425,8 +425,8 @@ static void write_result(const struct finished_run *run, struct writer *out) {
     writer_put(out, "acknowledged", writes->acknowledged);
     writer_measured(out, "lost",
                     writes->stores_nothing ? SUMMARY_UNMEASURED : (int64_t)writes->lost);
-    writer_put(out, "outage_us", metrics.longest_gap_us);
-    writer_put(out, "outage_from_us", metrics.longest_gap_from_us);
+    writer_put(out, "longest_gap_us", metrics.longest_gap_us);
+    writer_put(out, "longest_gap_from_us", metrics.longest_gap_from_us);
     writer_put(out, "two_writers_us", metrics.split_brain_us);
     client_summary_write_missing_writes(out, writes);
     writer_end(out);
