@@ -28,7 +28,9 @@
 #include "core/trace/subject.h"
 #include "core/trace/subject_trace.h"
 #include "core/trace/term.h"
+#include "core/trace/trace_upgrade.h"
 
+/* Users store traces: a change to a key or its meaning needs a conversion in trace_upgrade.c. */
 enum { SCHEMA_VERSION = 2 };
 
 /* ---- the tables ---- */
@@ -693,7 +695,12 @@ static void read_value(struct json_parser *parser, const struct json_field *fiel
             *(uint32_t *)at = (uint32_t)number;
         if (field->bytes == sizeof(int64_t))
             *(int64_t *)at = number;
-        if (field->type == FIELD_VERSION && number != SCHEMA_VERSION)
+        if (field->type == FIELD_VERSION && number > SCHEMA_VERSION)
+            fail(parser,
+                 "this trace is from a newer ringleader: it has format %d, and this program reads "
+                 "format %d",
+                 (int)number, SCHEMA_VERSION);
+        else if (field->type == FIELD_VERSION && number < SCHEMA_VERSION)
             fail(parser, "schema version %d; this program reads version %d", (int)number,
                  SCHEMA_VERSION);
 
@@ -915,7 +922,10 @@ enum err jsonl_read_line(const char *line, size_t length, const struct trace_hea
     if (text_equal(type, "event")) {
         out->kind = LINE_EVENT;
         parser.record = "event";
-        read_event(&parser, line, subject, &out->event);
+        char buffer[TRACE_LINE_BYTES]; /* text_local() would clear it for every event */
+        struct text upgraded = text_init_exact(buffer, sizeof buffer);
+        read_event(&parser, trace_upgrade_event(header, line, &upgraded) ? upgraded.data : line,
+                   subject, &out->event);
     } else if (text_equal(type, "header")) {
         out->kind = LINE_HEADER;
         parser.record = "header";

@@ -401,7 +401,7 @@ TEST(a_header_is_read) {
 
 TEST(a_bad_header_is_rejected) {
     SCRIPT(parse_header,
-           "'v':3 => header: schema version 3; this program reads version 2\n"
+           "'v':1 => header: schema version 1; this program reads version 2\n"
            "'quorum':'most' => header: field `quorum` has the unknown value `most`\n"
            "'engine':'steam' "
            "=> header: field `engine` has the unknown value `steam`\n"
