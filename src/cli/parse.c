@@ -21,6 +21,7 @@
 #include "core/base/error.h"
 #include "core/base/reader.h"
 #include "core/base/require.h"
+#include "core/base/removed_words.h"
 #include "core/base/text.h"
 #include "core/election/quorum.h"
 #include "core/scenario/setting.h"
@@ -342,7 +343,14 @@ static enum err reject_name(const struct subcommand *command, const char *typed,
     const char *name = typed + strspn(typed, "-");
     const struct option_row *same = subcommand_find_row(command, name);
     const struct option_row *suggestion = same != NULL ? same : nearest_row(command, name);
+    const struct removed_word *removed =
+        removed_word_find(name > typed ? PLACE_OPTION : PLACE_SETTING, typed, strlen(typed));
     struct text message = err_info_begin(info);
+    if (removed != NULL) {
+        removed_word_describe(removed, &message);
+        return ERR_USAGE;
+    }
+
     if (same == NULL)
         append_accepting_commands(command, name, &message);
 

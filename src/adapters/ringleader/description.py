@@ -10,7 +10,7 @@ import sys
 from collections.abc import Callable, Iterable, Iterator
 from itertools import islice
 
-from ringleader import haproxy
+from ringleader import haproxy, removed
 from ringleader.addresses import find_repaired
 from ringleader.config import Reason, shareable_values
 from ringleader.errors import UsageError
@@ -223,7 +223,8 @@ def _header_lines(system: System) -> Iterator[tuple[str, object]]:
 
 def check_spelling(system_class: type[System]) -> None:
     """Raises UsageError if a user's class has a member that nothing uses, and whose name resembles
-    that of a member of System, such as `cleint`. Otherwise the default would apply silently."""
+    that of a member of System, such as `cleint`, or was once one. Otherwise the default would
+    apply silently."""
     if system_class.__module__ != "__main__" or not hasattr(sys.modules["__main__"], "__file__"):
         return
 
@@ -235,8 +236,11 @@ def check_spelling(system_class: type[System]) -> None:
     known = {*dir(System), *System.__annotations__}
     missing = sorted(name for name in known - members.keys() if name[0] != "_")
     for name in sorted(members.keys() - known - inherited - used):
-        similar = difflib.get_close_matches(name, missing, n=1, cutoff=0.8)
-        if similar and name[0] != "_" and not hasattr(members[name], "is_action"):
+        if name[0] == "_" or hasattr(members[name], "is_action"):
+            continue
+        if renamed := removed.describe_member(system_class, name):
+            raise UsageError(f"{system_class.__name__}: {renamed}")
+        if similar := difflib.get_close_matches(name, missing, n=1, cutoff=0.8):
             raise UsageError(
                 f"{system_class.__name__}.{name} is never used; did you mean `{similar[0]}`?"
             )

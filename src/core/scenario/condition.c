@@ -10,6 +10,7 @@
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
+#include "core/base/removed_words.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -300,6 +301,8 @@ static int read_keyword(struct reader *in, enum condition_place place) {
 bool condition_read(struct reader *in, enum condition_place place, struct condition *out) {
     const bool in_expect = place == CONDITION_IN_EXPECT;
     memset(out, 0, sizeof *out);
+    if (removed_word_reject(in, PLACE_CONDITION))
+        return false;
 
     const int nth = read_keyword(in, place);
     if (nth >= 0) {

@@ -5,6 +5,7 @@
 
 #include "core/base/node.h"
 #include "core/base/reader.h"
+#include "core/base/removed_words.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/election/cluster_config.h"
@@ -159,6 +160,9 @@ static bool read_rules(struct reader *in, struct settings *self) {
     const int count = setting_choices(SETTING_BREAK, choices);
 
     for (;;) {
+        if (removed_word_reject(in, PLACE_ELECTION_RULE))
+            return false;
+
         const int choice = reader_choice(in, choices, count);
         if (choice < 0)
             break;
@@ -303,6 +307,7 @@ bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
         return read_value(in, i, self);
     }
 
+    (void)removed_word_reject(in, PLACE_SETTING);
     return reader_fail(in);
 }
 

@@ -5,6 +5,7 @@
 
 #include "core/base/node.h"
 #include "core/base/reader.h"
+#include "core/base/removed_words.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -393,7 +394,7 @@ static bool read_arguments(struct reader *in, struct command *out,
             out->mid_response = reader_word(in, deferral);
         if (out->kind == COMMAND_PAUSE)
             out->before_write = reader_word(in, deferral);
-        return true;
+        return out->kind != COMMAND_UNPLUG || !removed_word_reject(in, PLACE_AFTER_UNPLUG);
     case SHAPE_GROUPS:
         /* command_read() has set group_count to 0. */
         do {

@@ -7,6 +7,7 @@
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
+#include "core/base/removed_words.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "logs/read/cause_rules.h"
@@ -81,7 +82,7 @@ static bool read_leadership_model(struct reader *tokens, struct log_system *out)
 /* Reads a line `= SETTING VALUE` into `out`.  On false, the caller builds the error from the
  * expected words with reader_fail(). */
 static bool read_setting(struct reader *tokens, struct log_system *out) {
-    if (!reader_word(tokens, "="))
+    if (!reader_word(tokens, "=") || removed_word_reject(tokens, PLACE_LOG_SETTING))
         return false;
     if (reader_word(tokens, "leads"))
         return read_leadership_model(tokens, out);
@@ -185,8 +186,10 @@ static bool read_rule(struct reader *tokens, struct slice line, struct log_rule 
                 rule->meanings |= UINT32_C(1) << meaning;
         }
 
-        if (!ok)
+        if (!ok) {
+            (void)removed_word_reject(tokens, PLACE_LOG_RULE);
             return reader_fail(tokens);
+        }
     }
 
     const struct slice text = slice_between(skip_blanks(gap), end);
@@ -255,7 +258,7 @@ static enum err read_line(struct rule_file *self, struct slice line, int number,
     if (cause_rules_is_block_line(line))
         return read_block_line(self, line, number, tokens);
 
-    if (!read_rule(tokens, line, &rule))
+    if (removed_word_reject(tokens, PLACE_LOG_RULE) || !read_rule(tokens, line, &rule))
         return ERR_USAGE;
 
     list_add(&self->rules, rule);

@@ -7,6 +7,7 @@
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
+#include "core/base/removed_words.h"
 #include "core/base/text.h"
 #include "core/scenario/completion.h"
 #include "core/scenario/condition.h"
@@ -49,6 +50,13 @@ static bool check_action(const struct system_setup *setup, const char *action,
     const char *names[ACTIONS_MAX];
     if (action_is_listed(setup->actions, action))
         return true;
+
+    const struct removed_word *removed = removed_word_find(PLACE_ACTION, action, strlen(action));
+    if (removed != NULL && action_is_listed(setup->actions, removed->new_name)) {
+        struct text message = text_local(STATEMENT_MESSAGE_BYTES);
+        removed_word_describe(removed, &message);
+        return statement_fail(error, 1, "the action %s", message.data);
+    }
 
     struct text available = text_local(STATEMENT_MESSAGE_BYTES);
     text_append(&available, offered.count > 0 ? "its adapter offers "

@@ -11,6 +11,7 @@
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
+#include "core/base/removed_words.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -440,6 +441,33 @@ static enum err load_class(struct adapter_file *file, struct err_info *info) {
     return err;
 }
 
+static bool has_metadata_line(const struct adapter_file *file, const char *beginning) {
+    for (const char *at = file->metadata; *at != '\0'; at += strlen(at) + 1) {
+        if (text_starts_with(at, beginning))
+            return true;
+    }
+
+    return false;
+}
+
+/* Such a line would be ignored as a comment, which is harmless only beside its replacement. */
+static enum err reject_removed_keys(const struct adapter_file *file, struct err_info *info) {
+    for (const char *at = file->metadata; *at != '\0'; at += strlen(at) + 1) {
+        const struct removed_word *removed =
+            removed_word_find(PLACE_ADAPTER_METADATA, at, strlen(at));
+        if (removed == NULL ||
+            (removed->new_name != NULL && has_metadata_line(file, removed->new_name)))
+            continue;
+
+        struct text message = err_info_begin(info);
+        text_appendf(&message, "%s: ", text_excerpt(file->path, 200));
+        removed_word_describe(removed, &message);
+        return ERR_USAGE;
+    }
+
+    return ERR_NONE;
+}
+
 static enum err load_script(struct adapter_file *file, struct err_info *info) {
     char text[SOURCE_BYTES_MAX + 3];
     const int error = read_source(file->path, text);
@@ -450,7 +478,7 @@ static enum err load_script(struct adapter_file *file, struct err_info *info) {
         return err_describe(info, ERR_READ, "cannot read %s: %s", text_excerpt(file->path, 200),
                             strerror(error));
     set_metadata(file, text);
-    return ERR_NONE;
+    return reject_removed_keys(file, info);
 }
 
 static enum err register_secrets(const struct adapter_file *file, struct err_info *info) {

@@ -4,6 +4,7 @@
 
 #include "core/base/node.h"
 #include "core/base/reader.h"
+#include "core/base/removed_words.h"
 #include "core/base/text.h"
 #include "core/trace/command.h"
 #include "systems/subject/trace/system_commands.h"
@@ -47,7 +48,8 @@ static bool read_peers(struct reader *in, struct command *out, struct unresolved
         unresolved->selectors[NODE_LIST_TARGET] = peers.selectors[NODE_LIST_TARGET];
 
     system_command(out)->filter.with_external = reader_word(in, EXTERNAL_CLIENT_NAME);
-    return has_nodes || system_command(out)->filter.with_external;
+    return !removed_word_reject(in, PLACE_PEER) &&
+           (has_nodes || system_command(out)->filter.with_external);
 }
 
 bool packet_filter_read(struct reader *in, struct command *out,
