@@ -219,15 +219,22 @@ TEST(every_field_of_a_stored_trace_is_understood) {
     for_each_file(RELEASES "*/traces/*.jsonl.gz", write_trace_again);
 }
 
+static bool has_field(const struct json_field *field, const char *name) {
+    for (; field->name != NULL; field++) {
+        if (text_equal(field->name, name) ||
+            (field->type == FIELD_OBJECT && has_field(field->inner, name)))
+            return true;
+    }
+
+    return false;
+}
+
 /* Most of these are optional, so that no small set of traces has them all. */
 TEST(the_header_of_a_real_system_keeps_its_fields) {
     struct text key = text_local(NAME_BYTES);
     const char *keys = text_of(RELEASES "constructed/trace-header-keys-2.txt");
     while (results_next_line(&keys, &key)) {
-        const struct json_field *field = system_setup_fields;
-        while (field->name != NULL && !text_equal(field->name, key.data))
-            field++;
-        if (field->name == NULL)
+        if (!has_field(system_setup_fields, key.data))
             fail_msg("`%s` is lost", key.data);
     }
 }
