@@ -504,13 +504,8 @@ static void read_fields(struct results_reader *self, const char *object,
     }
 }
 
-/* Copies a JSON object, replacing tabs and CRs with spaces.  Otherwise they would be escaped on
- * output, and escapes are valid only inside strings. */
 static const char *copy_object(struct results *results, const char *object) {
     char *json = xstrndup(object, json_length(object));
-    for (char *blank = json; (blank = strpbrk(blank, "\t\r")) != NULL;)
-        *blank = ' ';
-
     const char *copy = results_copy_string(results, json);
     free(json);
     return copy;

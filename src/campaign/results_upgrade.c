@@ -12,6 +12,7 @@
 #include "core/base/json.h"
 #include "core/base/macros.h"
 #include "core/base/text.h"
+#include "runtime/io/print.h"
 #include "runtime/io/version.h"
 #include "runtime/io/writer.h"
 #include "runtime/threads/memory.h"
@@ -52,9 +53,13 @@ static bool has_items(const char *list) {
     return json_next(&list, &(struct json_member){});
 }
 
+static void append_value(struct writer *out, const char *value) {
+    print_lines_until(out->out, value, value + json_length(value));
+}
+
 static void copy_value(struct writer *out, const char *key, const char *value) {
     writer_literal(out, key, "");
-    (void)fwrite(value, 1, json_length(value), out->out);
+    append_value(out, value);
 }
 
 static void copy_members(struct writer *out, const char *object, const struct rename *renames) {
@@ -66,7 +71,7 @@ static void copy_members(struct writer *out, const char *object, const struct re
         if (row->old_key == NULL) {
             copy_value(out, NULL, member.name);
             (void)fputc(':', out->out);
-            (void)fwrite(member.value, 1, json_length(member.value), out->out);
+            append_value(out, member.value);
         } else if (row->new_key != NULL) {
             copy_value(out, row->new_key, member.value);
         }
@@ -214,8 +219,8 @@ static void split_log_excerpts(struct writer *out, const char *lines) {
 
         writer_literal(out, NULL, "\"");
         if (json_next(&ahead, &next) && is_advice_line(next.value))
-            (void)fwrite(next.value + strlen("\"  "), 1, json_length(next.value) - strlen("\"  "),
-                         out->out);
+            print_lines_until(out->out, next.value + strlen("\"  "),
+                              next.value + json_length(next.value));
         else
             (void)fputc('"', out->out);
     }
@@ -329,7 +334,11 @@ enum err results_upgrade(const char *object, char **out, struct err_info *info) 
                             ", and %s reads formats up to %d",
                             format, program_version, RESULTS_FORMAT);
 
+    /* Printing would escape tabs and CRs, and escapes are valid only inside strings. */
     *out = xstrndup(object, json_length(object));
+    for (char *blank = *out; (blank = strpbrk(blank, "\t\r")) != NULL;)
+        *blank = ' ';
+
     for (; format < RESULTS_FORMAT; format++) {
         struct memory_stream stream;
         struct writer writer = { .out = memory_stream_open(&stream) };

@@ -25,6 +25,7 @@
 #include "core/base/text.h"
 #include "core/election/quorum.h"
 #include "core/scenario/setting.h"
+#include "core/scenario/subject_scenario.h"
 #include "core/trace/command.h"
 #include "core/trace/header.h"
 #include "core/trace/property.h"
@@ -336,6 +337,14 @@ static const struct option_row *nearest_row(const struct subcommand *command, co
     return nearest != NULL ? subcommand_find_row(command, nearest) : NULL;
 }
 
+static const struct removed_word removed_options[] = {
+    { "--beside", .new_name = "--compare" },
+    { "--tell", .new_name = "--send" },
+    { "--no-color", .instead = "use NO_COLOR=1 or `--theme mono`" },
+    { .phrase = "--view" },
+    {},
+};
+
 /* Rejects `typed`, an option with its dashes or a setting name, and suggests alternatives.  `value`
  * is its argument, or NULL. */
 static enum err reject_name(const struct subcommand *command, const char *typed, const char *value,
@@ -344,7 +353,8 @@ static enum err reject_name(const struct subcommand *command, const char *typed,
     const struct option_row *same = subcommand_find_row(command, name);
     const struct option_row *suggestion = same != NULL ? same : nearest_row(command, name);
     const struct removed_word *removed =
-        removed_word_find(name > typed ? PLACE_OPTION : PLACE_SETTING, typed, strlen(typed));
+        name > typed ? removed_word_find(removed_options, typed, strlen(typed))
+                     : subjects_find_removed_setting(typed, strlen(typed));
     struct text message = err_info_begin(info);
     if (removed != NULL) {
         removed_word_describe(removed, &message);

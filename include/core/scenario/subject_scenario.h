@@ -12,6 +12,7 @@
 
 #include "core/base/node.h"
 #include "core/base/reader.h"
+#include "core/base/removed_words.h"
 #include "core/base/text.h"
 #include "core/scenario/completion.h"
 #include "core/scenario/condition.h"
@@ -119,6 +120,8 @@ struct subject_scenario {
     const struct condition_info *conditions;
     /* Custom fault templates, terminated by a zeroed entry. */
     const struct fault_template *faults;
+    /* Settings that the subject once had, terminated by a zeroed entry. */
+    const struct removed_word *removed_settings;
     /* Default error message if a run of another subject uses this subject's properties, commands or
      * conditions. */
     const char *unsupported_message;
@@ -155,6 +158,8 @@ static inline const struct subject_scenario *subject_scenario_of(const struct su
 
 /* Returns the nth condition, including those of all subjects, or NULL after the last. */
 const struct condition_info *subjects_condition_at(int nth);
+/* Like removed_word_find(), for the common settings and those of all subjects. */
+const struct removed_word *subjects_find_removed_setting(const char *text, size_t length);
 
 /* Returns a static message if `subject` does not support `feature`, and otherwise NULL. */
 const char *subject_missing_feature_reason(const struct subject *subject, enum feature feature);

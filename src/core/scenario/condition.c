@@ -298,10 +298,19 @@ static int read_keyword(struct reader *in, enum condition_place place) {
     return -1;
 }
 
+static const struct removed_word removed_conditions[] = {
+    { "no split brain", .instead = "every run is checked for it, and `overlap` sets the limit" },
+    { "no new log", .instead = "use `no log`, which covers the whole run" },
+    { .phrase = "never fenced" },
+    { .phrase = "no writes" },
+    { .phrase = "action fails" },
+    {},
+};
+
 bool condition_read(struct reader *in, enum condition_place place, struct condition *out) {
     const bool in_expect = place == CONDITION_IN_EXPECT;
     memset(out, 0, sizeof *out);
-    if (removed_word_reject(in, PLACE_CONDITION))
+    if (removed_word_reject(in, removed_conditions))
         return false;
 
     const int nth = read_keyword(in, place);

@@ -11,6 +11,7 @@
 #include "core/election/cluster_config.h"
 #include "core/election/quorum.h"
 #include "core/election/rules.h"
+#include "core/scenario/subject_scenario.h"
 #include "core/election/timers.h"
 #include "core/scenario/statement.h"
 #include "core/scenario/subject_settings.h"
@@ -153,6 +154,11 @@ void settings_init(struct settings *self) {
 
 /* ---- reading --------------------------------------------------------------------------------- */
 
+static const struct removed_word removed_rules[] = {
+    { "term-at-once", .new_name = "immediate-term" },
+    {},
+};
+
 /* Reads the rest of the line as names of rules to break.  `none` restores all rules that were
  * broken before it. */
 static bool read_rules(struct reader *in, struct settings *self) {
@@ -160,7 +166,7 @@ static bool read_rules(struct reader *in, struct settings *self) {
     const int count = setting_choices(SETTING_BREAK, choices);
 
     for (;;) {
-        if (removed_word_reject(in, PLACE_ELECTION_RULE))
+        if (removed_word_reject(in, removed_rules))
             return false;
 
         const int choice = reader_choice(in, choices, count);
@@ -307,7 +313,8 @@ bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
         return read_value(in, i, self);
     }
 
-    (void)removed_word_reject(in, PLACE_SETTING);
+    (void)removed_word_report(
+        in, subjects_find_removed_setting(in->text + in->word_start, in->length - in->word_start));
     return reader_fail(in);
 }
 

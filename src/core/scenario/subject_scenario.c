@@ -2,6 +2,7 @@
  * support. */
 #include "core/scenario/subject_scenario.h"
 
+#include "core/base/removed_words.h"
 #include "core/scenario/condition.h"
 #include "core/trace/command.h"
 #include "core/trace/property.h"
@@ -26,6 +27,28 @@ const struct condition_info *subjects_condition_at(int nth) {
     }
 
     return NULL;
+}
+
+static const struct removed_word removed_settings[] = {
+    { "patience", .new_name = "wait-timeout" },
+    { "tells", .new_name = "sends" },
+    { "lasting", .new_name = "permanent-faults" },
+    { "beside", .instead = "use the option `--compare`" },
+    { "links", .instead = "use `skip` in the file of `--expected`" },
+    { .phrase = "atomic-replies" },
+    { .phrase = "whole-answers" },
+    {},
+};
+
+const struct removed_word *subjects_find_removed_setting(const char *text, size_t length) {
+    const struct removed_word *found = removed_word_find(removed_settings, text, length);
+    for (const struct subject *const *each = subjects_all(); found == NULL && *each != NULL;
+         each++) {
+        if (subject_scenario_of(*each)->removed_settings != NULL)
+            found = removed_word_find(subject_scenario_of(*each)->removed_settings, text, length);
+    }
+
+    return found;
 }
 
 const char *subject_missing_feature_reason(const struct subject *subject, enum feature feature) {

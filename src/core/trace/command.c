@@ -363,6 +363,11 @@ static bool read_drift(struct reader *in, int32_t *out_ppm) {
     return true;
 }
 
+static const struct removed_word removed_after_unplug[] = {
+    { "ifdown", .instead = "use `unplug` without it" },
+    {},
+};
+
 /* Reads the arguments for out->kind.  Returns false on a syntax error. */
 static bool read_arguments(struct reader *in, struct command *out,
                            struct unresolved_args *unresolved) {
@@ -394,7 +399,7 @@ static bool read_arguments(struct reader *in, struct command *out,
             out->mid_response = reader_word(in, deferral);
         if (out->kind == COMMAND_PAUSE)
             out->before_write = reader_word(in, deferral);
-        return out->kind != COMMAND_UNPLUG || !removed_word_reject(in, PLACE_AFTER_UNPLUG);
+        return out->kind != COMMAND_UNPLUG || !removed_word_reject(in, removed_after_unplug);
     case SHAPE_GROUPS:
         /* command_read() has set group_count to 0. */
         do {

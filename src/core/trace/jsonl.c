@@ -924,8 +924,9 @@ enum err jsonl_read_line(const char *line, size_t length, const struct trace_hea
         parser.record = "event";
         char buffer[TRACE_LINE_BYTES]; /* text_local() would clear it for every event */
         struct text upgraded = text_init_exact(buffer, sizeof buffer);
-        read_event(&parser, trace_upgrade_event(header, line, &upgraded) ? upgraded.data : line,
-                   subject, &out->event);
+        const bool is_upgraded =
+            trace_upgrade_event(header, line, &upgraded) && !upgraded.truncated;
+        read_event(&parser, is_upgraded ? upgraded.data : line, subject, &out->event);
     } else if (text_equal(type, "header")) {
         out->kind = LINE_HEADER;
         parser.record = "header";

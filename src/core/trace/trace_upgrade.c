@@ -58,5 +58,5 @@ static bool upgrade_from_0_2(const char *object, struct text *out) {
 
 bool trace_upgrade_event(const struct trace_header *header, const char *object, struct text *out) {
     return text_starts_with(header->tool_version, "ringleader 0.2.") &&
-           upgrade_from_0_2(object, out) && !out->truncated;
+           upgrade_from_0_2(object, out);
 }

@@ -79,10 +79,16 @@ static bool read_leadership_model(struct reader *tokens, struct log_system *out)
            reader_word(tokens, "majority");
 }
 
+static const struct removed_word removed_settings[] = {
+    { "borrows", .new_name = "includes" },
+    { "relies on", .new_name = "depends on" },
+    {},
+};
+
 /* Reads a line `= SETTING VALUE` into `out`.  On false, the caller builds the error from the
  * expected words with reader_fail(). */
 static bool read_setting(struct reader *tokens, struct log_system *out) {
-    if (!reader_word(tokens, "=") || removed_word_reject(tokens, PLACE_LOG_SETTING))
+    if (!reader_word(tokens, "=") || removed_word_reject(tokens, removed_settings))
         return false;
     if (reader_word(tokens, "leads"))
         return read_leadership_model(tokens, out);
@@ -146,6 +152,15 @@ static bool fail_at(struct reader *tokens, struct slice line, const char *at, co
     return false;
 }
 
+/* Meanings, and the keywords of blocks. */
+static const struct removed_word removed_keywords[] = {
+    { "says", .new_name = "message" },
+    { "play", .new_name = "reproduce" },
+    { "least", .new_name = "min" },
+    { "rival", .new_name = "other-leader" },
+    {},
+};
+
 /* Reads a line `MEANING... ["WORDS"]  PATTERN`.  On false, `tokens` holds the error. */
 static bool read_rule(struct reader *tokens, struct slice line, struct log_rule *rule) {
     /* The meanings end at two blanks or a tab outside quotes. */
@@ -187,7 +202,7 @@ static bool read_rule(struct reader *tokens, struct slice line, struct log_rule 
         }
 
         if (!ok) {
-            (void)removed_word_reject(tokens, PLACE_LOG_RULE);
+            (void)removed_word_reject(tokens, removed_keywords);
             return reader_fail(tokens);
         }
     }
@@ -258,7 +273,7 @@ static enum err read_line(struct rule_file *self, struct slice line, int number,
     if (cause_rules_is_block_line(line))
         return read_block_line(self, line, number, tokens);
 
-    if (removed_word_reject(tokens, PLACE_LOG_RULE) || !read_rule(tokens, line, &rule))
+    if (removed_word_reject(tokens, removed_keywords) || !read_rule(tokens, line, &rule))
         return ERR_USAGE;
 
     list_add(&self->rules, rule);

@@ -125,7 +125,7 @@ def numbers(line):
 
 def compare_text(path, stored):
     """The JSON of a run is only copied, so the text shows whether it was understood."""
-    before = path.with_suffix(".txt").read_text()
+    before = path.with_suffix(".out").read_text()
     done = ringleader("explain", path, "-v")
     if done.returncode != stored["exit"]:
         print(f"{path}: the exit code is {done.returncode}")
@@ -146,7 +146,7 @@ def compare_text(path, stored):
 
 
 def check_results():
-    for path in (text.with_suffix(".json") for text in files("*/results/*.txt")):
+    for path in (text.with_suffix(".json") for text in files("*/results/*.out")):
         compare(path, load(path), json_of("explain", path))
         compare_text(path, load(path))
 

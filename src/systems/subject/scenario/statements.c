@@ -43,6 +43,11 @@ static const char *title_of(const struct system_setup *setup) {
     return setup->title[0] != '\0' ? setup->title : "this system";
 }
 
+static const struct removed_word removed_actions[] = {
+    { "restore", .new_name = "restore-snapshot" },
+    {},
+};
+
 static bool check_action(const struct system_setup *setup, const char *action,
                          struct statement_error *error) {
     const char *system = title_of(setup);
@@ -51,7 +56,7 @@ static bool check_action(const struct system_setup *setup, const char *action,
     if (action_is_listed(setup->actions, action))
         return true;
 
-    const struct removed_word *removed = removed_word_find(PLACE_ACTION, action, strlen(action));
+    const struct removed_word *removed = removed_word_find(removed_actions, action, strlen(action));
     if (removed != NULL && action_is_listed(setup->actions, removed->new_name)) {
         struct text message = text_local(STATEMENT_MESSAGE_BYTES);
         removed_word_describe(removed, &message);
@@ -347,7 +352,13 @@ static const struct condition_health member_health = {
     .broken = health_broken_nodes,
 };
 
+static const struct removed_word removed_settings[] = {
+    { "outside-client", .new_name = "external-client" },
+    {},
+};
+
 const struct subject_scenario system_scenario = {
+    .removed_settings = removed_settings,
     .features = {
         [FEATURE_WIPE] = { .is_supported = true },
         [FEATURE_CLOCK] = { .is_supported = true },

@@ -441,6 +441,32 @@ static enum err load_class(struct adapter_file *file, struct err_info *info) {
     return err;
 }
 
+#define OLD_ADVICE_WORD "remedy"
+#define OLD_ADVICE "# " OLD_ADVICE_WORD " "
+#define ADVICE_KEY(topic) OLD_ADVICE topic ":", .new_name = "# advice " topic ":"
+#define APP_ADVICE_KEYS "use a key `# advice app-...:` (ringleader help adapter)"
+
+/* These are whole keys, and `once` has its values, so that no ordinary comment matches. */
+static const struct removed_word removed_keys[] = {
+    { "# outside-client:", .new_name = "# external-client:" },
+    { "# left-out:", .new_name = "# dropped:" },
+    { "# once: before-start", .new_name = "# setup-steps: before-start" },
+    { "# once: after-start", .new_name = "# setup-steps: after-start" },
+    { ADVICE_KEY("lost-writes") },
+    { ADVICE_KEY("lost-on-restart") },
+    { ADVICE_KEY("split-brain") },
+    { ADVICE_KEY("downtime") },
+    { ADVICE_KEY("app-blocked") },
+    { ADVICE_KEY("app-old-primary") },
+    { ADVICE_KEY("app-silent-node") },
+    { ADVICE_KEY("app-one-address") },
+    { ADVICE_KEY("proxy-sessions") },
+    { OLD_ADVICE "app-waits:", .instead = APP_ADVICE_KEYS },
+    { OLD_ADVICE "app-errors:", .instead = APP_ADVICE_KEYS },
+    { OLD_ADVICE "no-proxy:", .instead = APP_ADVICE_KEYS },
+    {},
+};
+
 static bool has_metadata_line(const struct adapter_file *file, const char *beginning) {
     for (const char *at = file->metadata; *at != '\0'; at += strlen(at) + 1) {
         if (text_starts_with(at, beginning))
@@ -453,8 +479,7 @@ static bool has_metadata_line(const struct adapter_file *file, const char *begin
 /* Such a line would be ignored as a comment, which is harmless only beside its replacement. */
 static enum err reject_removed_keys(const struct adapter_file *file, struct err_info *info) {
     for (const char *at = file->metadata; *at != '\0'; at += strlen(at) + 1) {
-        const struct removed_word *removed =
-            removed_word_find(PLACE_ADAPTER_METADATA, at, strlen(at));
+        const struct removed_word *removed = removed_word_find(removed_keys, at, strlen(at));
         if (removed == NULL ||
             (removed->new_name != NULL && has_metadata_line(file, removed->new_name)))
             continue;

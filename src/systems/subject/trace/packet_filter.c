@@ -36,6 +36,11 @@ static bool read_match(struct reader *in, struct packet_filter *out) {
     return true;
 }
 
+static const struct removed_word removed_peers[] = {
+    { "outside", .new_name = "external" },
+    {},
+};
+
 /* A node may appear on both sides, because the trace expands `block A with all` that way. */
 static bool read_peers(struct reader *in, struct command *out, struct unresolved_args *unresolved) {
     in->used_nodes = SET_EMPTY;
@@ -48,7 +53,7 @@ static bool read_peers(struct reader *in, struct command *out, struct unresolved
         unresolved->selectors[NODE_LIST_TARGET] = peers.selectors[NODE_LIST_TARGET];
 
     system_command(out)->filter.with_external = reader_word(in, EXTERNAL_CLIENT_NAME);
-    return !removed_word_reject(in, PLACE_PEER) &&
+    return !removed_word_reject(in, removed_peers) &&
            (has_nodes || system_command(out)->filter.with_external);
 }
 
