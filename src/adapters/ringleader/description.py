@@ -238,7 +238,7 @@ def check_spelling(system_class: type[System]) -> None:
     for name in sorted(members.keys() - known - inherited - used):
         if name[0] == "_" or hasattr(members[name], "is_action"):
             continue
-        if renamed := removed.describe_member(system_class, name):
+        if renamed := removed.describe_override(name):
             raise UsageError(f"{system_class.__name__}: {renamed}")
         if similar := difflib.get_close_matches(name, missing, n=1, cutoff=0.8):
             raise UsageError(

@@ -34,13 +34,17 @@ _GLOBALS = {
     "require_same": "ringleader.membership.require_same_settings",
 }
 
-# The members and keyword arguments of classes.
-_MEMBERS = {
-    "System.main": "ringleader.main(MySystem)",
+# What subclasses of System defined. Any other old name is free for an adapter's own use.
+_OVERRIDES = {
     "System.remedies": "advice",
     "System.given_settings": "configured_settings",
     "System.in_force": "effective_settings",
     "System.has_outside_client": "has_external_client",
+}
+
+# The members and keyword arguments of classes.
+_MEMBERS = _OVERRIDES | {
+    "System.main": "ringleader.main(MySystem)",
     "System.theirs": "user_config",
     "Etcd.restore": "restore_snapshot",
     "Vault.restore": "restore_snapshot",
@@ -60,7 +64,12 @@ def _is_ours(module: str | None) -> bool:
     return module is not None and module.split(".")[0] == "ringleader"
 
 
-def describe_member(owner: type, name: str) -> str | None:
+def describe_override(name: str) -> str | None:
+    """Returns a message if a subclass of System once overrode `name`."""
+    return _describe(name, _OVERRIDES.get(f"System.{name}"))
+
+
+def _describe_member(owner: type, name: str) -> str | None:
     """Returns a message if a class of this package, or its subclass, once had the member `name`."""
     for base in owner.__mro__:
         if _is_ours(base.__module__) and (new := _MEMBERS.get(f"{base.__name__}.{name}")):
@@ -78,7 +87,7 @@ def describe_error(error: BaseException) -> str | None:
     if isinstance(error, AttributeError) and error.name:
         owner = error.obj
         if not inspect.ismodule(owner):
-            return describe_member(owner if inspect.isclass(owner) else type(owner), error.name)
+            return _describe_member(owner if inspect.isclass(owner) else type(owner), error.name)
         if _is_ours(owner.__name__):
             return _describe(error.name, _GLOBALS.get(error.name))
 
