@@ -1,22 +1,24 @@
-"""One real failover each of Redis and etcd: the system tests that plain `make test` runs."""
+"""One real failover of each system in --systems, on every change."""
 
-# workers: 2
-# quiet: a healthy cluster must meet its own short timeouts.
+# no sanitizer: it tests the adapters, and test_mechanisms.py runs the same C code.
 
-import pytest
 from lib import FAILOVER, PASS
+from test_conformance import TABLE, pytest_generate_tests  # noqa: F401 (it provides `system`)
 
 
-@pytest.mark.parametrize(
-    "arguments",
-    [
-        # Redis replicates asynchronously, so a failover may lose the latest writes.
-        pytest.param("--max-lost 1000 -- redis", marks=pytest.mark.needs("redis"), id="redis"),
-        pytest.param("-- etcd", marks=pytest.mark.needs("etcd"), id="etcd"),
-    ],
-)
-def test_another_node_takes_over_from_a_killed_leader(cli, arguments):
-    run = cli.run(f"--timeouts short {arguments}", FAILOVER)
+def test_another_node_takes_over_from_a_killed_leader(cli, system):
+    healthy = TABLE[system].healthy
+    run = cli.run(f"--timeouts short {healthy.options} -- {system} {healthy.settings}", FAILOVER)
 
     assert run["exit"] == PASS, run["reason"]
     assert len(run.events("stop")) == 1
+
+    # An adapter that reports the wrong things can pass, too.
+    assert run["summary"]["failover_us"] > 0
+    assert run["summary"]["downtime_us"] > 0
+    assert run["summary"]["split_brain_us"] == 0
+    assert {versions["first"] for versions in run["versions"].values()} == {run["system"]}
+    if "writes" in run.result:
+        assert run["writes"]["lost"] < run["writes"]["acknowledged"] / 2
+        assert not run["summary"].get("repeated_writes")
+        assert not run["clients"].get("stale_reads")

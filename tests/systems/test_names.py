@@ -1,17 +1,14 @@
 """Host names, new addresses, and the name that follows the leader."""
 
-# workers: 3
-
 import contextlib
-import json
 import shutil
 import socket
 import subprocess
-import tempfile
 import time
 
 import pytest
-from lib import ENVIRONMENT, PASS, PROGRAM, USAGE, Cli, wait_for
+from lib import ENVIRONMENT, PROGRAM, USAGE, wait_for
+from live import live_cluster
 
 # A leads, or B once $SHARED_DIR/leader exists. Each node answers with its own address.
 ECHO = """#!/usr/bin/env python3
@@ -89,47 +86,15 @@ main(_) ->
 }
 
 
-class Cluster:
-    """A cluster of ECHO under `with`, which the test drives from outside."""
-
-    def __init__(self, cli, sockets):
-        self.cli = cli
-        self.variables = {"RINGLEADER_SOCKET_DIR": sockets}
-
-    def call(self, *words):
-        environment = ENVIRONMENT | self.variables
-        return subprocess.run([PROGRAM, *words], env=environment, cwd=self.cli.directory, capture_output=True, text=True)
-
-    def do(self, statements):
-        done = self.call("do", "--format", "json", statements)
-        assert done.returncode == PASS, done.stderr + done.stdout
-        return json.loads(done.stdout)
-
-    def on(self, host, *command):
-        done = self.call("exec", host, "--", *command)
-        return (done.stdout + done.stderr).strip()
-
-    def address(self, host, name):
-        """Returns the address that a name has on a host, or ""."""
-        return self.on(host, "sh", "-c", f"getent hosts {name}").partition(" ")[0]
-
-    def connect(self, host, name, timeout_s=60):
-        return self.on(host, "python3", "-c", CONNECT, name, str(timeout_s))
-
-
 @pytest.fixture
 def start(cli):
-    def started(options=""):
-        cli.write("echo.py", ECHO)
-        sockets = stack.enter_context(tempfile.TemporaryDirectory(dir="/tmp"))
-        cluster = Cluster(cli, sockets)
-        arguments = f"with {options} ./echo.py -- sh -c 'touch started; exec sleep 1000'"
-        process = stack.enter_context(cli.start(arguments, **cluster.variables))
-        wait_for(lambda: (cli.directory / "started").exists() or process.poll() is not None)
-        return cluster
-
+    cli.write("echo.py", ECHO)
     with contextlib.ExitStack() as stack:
-        yield started
+        yield lambda options="": stack.enter_context(live_cluster(cli, f"{options} ./echo.py"))
+
+
+def connect(cluster, host, name, timeout_s=60):
+    return cluster.on(host, "python3", "-c", CONNECT, name, str(timeout_s))
 
 
 def test_a_name_stops_resolving_except_on_its_own_node(start):
@@ -164,17 +129,17 @@ def test_a_node_returns_at_a_new_address_and_the_old_one_is_silent(start):
     reply = cluster.do("kill A; revive A; expect ready within 120s")
     assert [node["address"] for node in reply["nodes"]] == ["10.77.1.1", "10.77.0.2", "10.77.0.3"]
 
-    wait_for(lambda: cluster.connect("B", "A") == "10.77.1.1")
-    assert cluster.connect("A", "B") == "10.77.0.2"
+    wait_for(lambda: connect(cluster, "B", "A") == "10.77.1.1")
+    assert connect(cluster, "A", "B") == "10.77.0.2"
     for name in "A", "store", "localhost", "leader.ringleader.test":
-        assert cluster.connect("app", name) == "10.77.1.1"
+        assert connect(cluster, "app", name) == "10.77.1.1"
     with socket.create_connection(("127.0.0.1", port), 60) as published:
         assert published.recv(100) == b"10.77.1.1"
-    assert cluster.connect("B", "10.77.0.1", timeout_s=4) == "TimeoutError"  # ARP gives up after 3 s
+    assert connect(cluster, "B", "10.77.0.1", timeout_s=4) == "TimeoutError"  # ARP gives up after 3 s
 
     # The address stays through other faults, and the next one is new again.
     cluster.do("kill A; revive A; unplug A; plug A; expect ready within 120s")
-    wait_for(lambda: cluster.connect("B", "A") == "10.77.1.1")
+    wait_for(lambda: connect(cluster, "B", "A") == "10.77.1.1")
     assert cluster.do("kill leader; readdress leader; repair")["nodes"][0]["address"] == "10.77.2.1"
 
 
@@ -185,16 +150,15 @@ def test_the_statements_need_movable_addresses(start):
         assert "needs --set movable-addresses" in done.stderr
 
 
-def test_fixed_addresses_skip_the_row_and_reject_the_statement(tmp_path):
-    cli = Cli(tmp_path)
-    cli.write("echo.py", ECHO.replace("# client", "# fixed-addresses: its peers are numbers\n# client"))
+def test_fixed_addresses_skip_the_row_and_reject_the_statement(dry_cli):
+    dry_cli.write("echo.py", ECHO.replace("# client", "# fixed-addresses: its peers are numbers\n# client"))
     reason = "no node can change its address: its peers are numbers"
-    done = cli("run --scenario '1s readdress A' -- ./echo.py")
+    done = dry_cli("run --scenario '1s readdress A' -- ./echo.py")
 
     assert done.returncode == USAGE
     assert reason in done.stderr
-    assert "no node can lose its name" in cli("run --scenario '1s unresolve A' -- ./echo.py").stderr
-    assert f"reschedule was skipped: {reason}" in " ".join(cli("survey --dry-run -- ./echo.py").stdout.split())
+    assert "no node can lose its name" in dry_cli("run --scenario '1s unresolve A' -- ./echo.py").stderr
+    assert f"reschedule was skipped: {reason}" in " ".join(dry_cli("survey --dry-run -- ./echo.py").stdout.split())
 
 
 @pytest.mark.parametrize("delay_s", [0, 3])

@@ -5,7 +5,6 @@
 """A leads until it is restarted.  The option selects what happens then:
 
 twins      A and B both lead for ever, and each keeps the numbers of its own client
-deserted   the same, but both clients write to B
 headless   nobody leads any more
 flapping   no restart is needed: the lead changes hands every 0.6 s from the beginning
 slow       the same, but only four times
@@ -35,7 +34,7 @@ def leaders():
         return "AB"[(turn if option == "flapping" else min(turn, 4)) % 2]
     if not (shared / "restarted").exists():
         return "A"
-    return {"twins": "AB", "deserted": "AB", "headless": ""}.get(option, "A")
+    return {"twins": "AB", "headless": ""}.get(option, "A")
 
 
 def start():
@@ -58,7 +57,7 @@ def state():
 def write():
     for number in sys.stdin:
         now = leaders()
-        leader = node if node in now and option != "deserted" else now[-1:]
+        leader = node if node in now else now[-1:]
         for keeper in leader if len(now) == 2 else "AB" * len(now):
             with open(shared / f"{keeper}.numbers", "a") as numbers:
                 numbers.write(number)
