@@ -22,7 +22,7 @@ MISSING += $(if $(TESTING),$(call missing_command,prove) $(call missing_command,
 MISSING += $(if $(filter test,$(BUILDING)),$(call missing_command,tmux))
 MISSING += $(if $(call missing_command,apt-get),,$(if $(filter test,$(BUILDING)),$(call missing_command,redis-server) $(call missing_command,etcd) \
     $(call missing_module,redis) $(call missing_module,etcd3) $(call missing_module,yaml) \
-    $(call missing_module,psycopg2) $(call missing_module,xdist)))
+    $(call missing_module,psycopg2) $(call missing_module,pytest)))
 MISSING := $(strip $(MISSING))
 endif
 

@@ -2,14 +2,12 @@
 #
 # New tests are found by directory.  Marker comments in a test select the targets that run it.
 
-# KINDS selects test directories; ONLY selects tests by substrings of their paths.  Of the system tests, plain
-# `make test` runs only `failover`.
+# KINDS selects test directories; ONLY selects tests by substrings of their paths.
 ONLY ?=
-QUICK_KINDS := failover tty oracles tools cli stress unit scenarios
-KINDS ?= $(if $(ONLY)$(MARKED)$(ALL),systems) $(QUICK_KINDS)
+KINDS ?= systems tty oracles tools cli stress unit scenarios
 # ALL=1: the slow tests run, too, and the others try more seeds, rows and failures.
 export ALL ?=
-# The adapters that the conformance suite runs.
+# The systems that test_failover.py and the conformance suite run.
 export SYSTEMS ?= redis etcd
 FUZZ_SECONDS ?= 20
 # 0: libFuzzer picks a random seed.
@@ -40,24 +38,53 @@ TESTS_scenarios := $(wildcard assets/scenarios/*.ring)
 TESTS_tty := $(call find_tests,tty/*.c tty/*.sh)
 TESTS_oracles := $(call find_tests,oracles/*/*.txt oracles/model_checker/*.c oracles/model_checker/tables oracles/model_checker/agree_programs.py)
 TESTS_stress := $(call find_tests,stress/fuzz/*.c stress/chaos/*.c stress/chaos/*.txt stress/memory/*.sh)
-TESTS_failover := tests/systems/test_failover.py
-TESTS_system_transcripts := $(call find_tests,systems/*.txt)
-TESTS_systems := $(filter-out $(TESTS_failover),$(call find_tests,systems/test_*.py)) $(TESTS_system_transcripts)
+TESTS_systems := $(call find_tests,systems/without-clusters systems/test_*.py systems/*.txt)
 TESTS_tools := $(call find_tests,tools/*.txt)
 TESTS_web := $(call find_tests,web/*.js)
 TESTS_docs := $(wildcard README.md assets/manual/*.md assets/manual/reference/*.md src/*.md tests/README.md tests/oracles/*/README.md)
 TESTS_lint := $(wildcard .ci/lint/*)
 
+# The only real-time tests of plain `make test`.  The first ones take longest.
+SMOKE_TESTS := tests/systems/test_failover.py tests/systems/test_mechanisms.py tests/tty/lesson.c \
+    tests/systems/test_fencing.py assets/scenarios/succession-10.ring tests/cli/run/do.txt \
+    tests/cli/nodes/real-time.txt tests/unit/runtime/threads_cluster.c tests/stress/chaos/chaos.c
+
 # $(call marked,WORD): the tests with the marker comment `WORD: reason`.
 CANDIDATES := $(foreach k,$(KINDS),$(TESTS_$(k)))
-marked = $(shell grep -lE '^(.|/[*]) $(1): ' $(CANDIDATES) /dev/null)
+marked = $(shell grep -lE '^(.|/[*]) ($(1)): ' $(CANDIDATES) /dev/null)
 containing = $(foreach t,$(CANDIDATES),$(if $(strip $(foreach o,$(1),$(findstring $o,$t))),$t))
 
-ifneq ($(ONLY)$(MARKED),)
-TESTS := $(filter $(call containing,$(ONLY)) $(if $(MARKED),$(call marked,($(MARKED)))),$(CANDIDATES))
+REAL_TIME := $(sort $(call marked,real time) $(filter-out %/without-clusters,$(TESTS_systems)) \
+    $(filter-out %/completions.sh,$(TESTS_tty)) $(TESTS_scenarios) $(TESTS_docs) $(TESTS_web))
+# Transcripts whose other commands run in virtual time.
+PARTLY_REAL_TIME := $(call marked,real-time command)
+
+# What the user names runs whole.
+TIER ?= $(if $(ONLY)$(ALL)$(filter-out file,$(origin KINDS)),named,quick)
+ifeq ($(TIER),quick)
+VIRTUAL_TIME_TESTS := $(filter-out $(REAL_TIME) $(call marked,slow$(if $(SAN),|slow with a sanitizer)),$(CANDIDATES))
+REAL_TIME_TESTS := $(filter $(CANDIDATES),$(SMOKE_TESTS))
+else ifeq ($(TIER),slow)
+VIRTUAL_TIME_TESTS := $(filter-out $(REAL_TIME),$(call marked,slow|deep$(if $(SAN),|slow with a sanitizer)))
+else ifeq ($(TIER),real-time)
+REAL_TIME_TESTS := $(filter $(REAL_TIME) $(PARTLY_REAL_TIME),$(CANDIDATES))
+else ifeq ($(TIER),named)
+NAMED := $(if $(ONLY),$(call containing,$(ONLY)),$(filter-out $(if $(ALL),,$(call marked,slow)),$(CANDIDATES)))
+VIRTUAL_TIME_TESTS := $(filter-out $(REAL_TIME) $(PARTLY_REAL_TIME),$(NAMED))
+REAL_TIME_TESTS := $(filter $(REAL_TIME) $(PARTLY_REAL_TIME),$(NAMED))
 else
-TESTS := $(filter-out $(if $(ALL),,$(call marked,slow)) $(if $(SAN),$(call marked,no sanitizer)),$(CANDIDATES))
+$(error TIER is quick, slow, real-time or named, not $(TIER))
 endif
+
+TESTS := $(VIRTUAL_TIME_TESTS) $(REAL_TIME_TESTS)
+ifeq ($(ONLY),)
+TESTS := $(filter-out $(if $(SAN),$(call marked,no sanitizer)),$(TESTS))
+TESTS := $(if $(filter tsan,$(SAN)),$(filter %.ring $(call marked,threads),$(TESTS)),$(TESTS))
+endif
+# Without its clusters, a page of the manual can share the machine.
+RUN_ALONE := $(filter $(call marked,alone) $(if $(ALL)$(DEEP),$(TESTS_docs)),$(filter $(REAL_TIME_TESTS),$(TESTS)))
+RUN_ARGUMENTS := $(filter $(VIRTUAL_TIME_TESTS),$(TESTS)) \
+    --real-time $(filter-out $(VIRTUAL_TIME_TESTS) $(RUN_ALONE),$(TESTS)) --alone $(RUN_ALONE)
 
 # ---- tests --------------------------------------------------------------------
 $(BUILD)/tests/%.o: tests/%.c $(BUILD)/flags.list
@@ -82,32 +109,31 @@ $(FUZZERS): TEST_LDFLAGS = -fsanitize=fuzzer
 $(FUZZERS): EXCLUDED_HELPERS = $(BUILD)/tests/stress/fuzz/lib_replay.o
 endif
 
-.PHONY: test-programs test test-slow test-systems test-docs test-long lint test-asan test-tsan model-check golden fuzz
+.PHONY: test-programs test test-slow test-real-time test-systems test-docs lint test-asan test-tsan model-check golden fuzz
 MAKE_TEST = +@$(MAKE) --no-print-directory test
 test-programs: all $(call programs,$(TESTS))
 # Use exec, because make forwards signals only to its direct child.
 test: test-programs $(if $(filter web,$(KINDS)),web browser) ## the tests; KINDS='unit tty', ONLY=part-of-path, ALL=1
-	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' exec tests/run $(TESTS)
-test-slow: ## the tests marked `slow:`, and those marked `deep:` with ALL=1, but no system tests
-	$(MAKE_TEST) DEEP=1 MARKED='slow|deep' KINDS='$(QUICK_KINDS)'
-test-systems: ## the tests in tests/systems, slow or not; SYSTEMS='patroni redis' for the conformance suite
-	$(MAKE_TEST) DEEP=1 KINDS=systems ONLY=tests/
-test-docs: ## the examples and links of the README and the manual
+	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' exec tests/run $(RUN_ARGUMENTS)
+test-slow: ## the virtual-time tests marked `slow:`, and those marked `deep:` with ALL=1
+	$(MAKE_TEST) DEEP=1 TIER=slow
+test-real-time: ## every real-time test, and the examples of the docs with their clusters; LOAD=1 beside busy loops
+	$(MAKE_TEST) DEEP=1 TEST_TIMEOUT=3600 TIER=real-time KINDS='$(KINDS)$(if $(filter file,$(origin KINDS)),$(if $(SAN),, docs))'
+test-systems: ## the tests in tests/systems; SYSTEMS='patroni redis' for the conformance suite
+	$(MAKE_TEST) DEEP=1 TEST_TIMEOUT=3600 KINDS=systems
+test-docs: ## the links of the README and the manual, and the examples that need no cluster; ALL=1 for the others
 	$(MAKE_TEST) KINDS=docs
-# One run is much quicker than three, because tests that compute fill the time in which others wait.
-test-long: ## test-slow, test-systems and test-docs together
-	$(MAKE_TEST) DEEP=1 MARKED='slow|deep' ONLY='$(TESTS_systems) $(TESTS_docs)' KINDS='systems $(QUICK_KINDS) docs'
 lint: ## lint the sources
 	@! command -v micromamba > /dev/null || .ci/linters
 	$(MAKE_TEST) KINDS=lint
-test-asan: ## `make test` and the quick transcripts in tests/systems, under AddressSanitizer and UBSan
-	$(MAKE_TEST) SAN=asan KINDS='system_transcripts $(QUICK_KINDS)'
-test-tsan: ## the scenarios and the tests marked `threads:`, under ThreadSanitizer
-	$(MAKE_TEST) SAN=tsan MARKED=threads ONLY=.ring
+test-asan: ## `make test` under AddressSanitizer and UBSan
+	$(MAKE_TEST) SAN=asan
+test-tsan: ## the tests of `make test` that have threads, under ThreadSanitizer
+	$(MAKE_TEST) SAN=tsan
 model-check: ## every row of the model checker's tables
 	$(MAKE_TEST) ALL=1 TEST_TIMEOUT=3600 ONLY=oracles/model_checker/
 golden: ## update the expected output in transcripts and docs (review the diff); ONLY=part-of-path
-	$(MAKE_TEST) GOLDEN_UPDATE=1 KINDS='$(sort $(KINDS) docs $(if $(filter file,$(origin KINDS)),systems))'
+	$(MAKE_TEST) GOLDEN_UPDATE=1 KINDS='$(sort $(KINDS) docs)'
 fuzz: ## libFuzzer (clang) looks for inputs that crash, FUZZ_SECONDS=20 for each target
 	@$(MAKE) --no-print-directory CC=$$(.ci/compiler clang) SAN=fuzz fuzz-search
 .PHONY: fuzz-search $(FUZZERS:%=%.search)
@@ -141,7 +167,7 @@ SYSTEM_SOURCES = $(addprefix src/,$(SYSTEM_OBJECTS))
 CHANGED_SOURCES = $(patsubst include/%,src/%,$(addsuffix .c,$(basename \
     $(shell git diff --name-only '$(BASE)' -- '*.[ch]'; git ls-files --others --exclude-standard -- '*.[ch]'))))
 TIDY_SOURCES = $(filter $(if $(BASE),$(CHANGED_SOURCES),%),$(SOURCES) $(wildcard src/web/*.c))
-tidy: ## clang-tidy on src/; BASE=origin/main checks only what has changed since
+tidy: ## clang-tidy on src/ and the linted tests; BASE=origin/main checks only what has changed since
 	@$(if $(BASE),git rev-parse --verify '$(BASE)^{commit}' > /dev/null)
 	@$(if $(filter src/web/%,$(TIDY_SOURCES)),.ci/deps web)
 	@status=0; export CLANG_TIDY='$(CLANG_TIDY)'; \

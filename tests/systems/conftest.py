@@ -21,10 +21,11 @@ def pytest_addoption(parser):
         default=os.getenv("SYSTEMS", "redis etcd"),
         help="the adapters for the conformance suite, separated by spaces, or `all`",
     )
+    parser.addoption("--no-clusters", action="store_true", help="only the tests that start no cluster")
     parser.addoption("--tap", action="store_true", help="end with the results in TAP")
 
 
-def pytest_collection_modifyitems(items):
+def pytest_collection_modifyitems(config, items):
     """Drops tests that apply to none of the selected systems, instead of reporting them as skipped."""
 
     def has_no_parameters(item):
@@ -32,6 +33,8 @@ def pytest_collection_modifyitems(items):
         return any("empty parameter set" in reason for reason in reasons)
 
     items[:] = [item for item in items if not has_no_parameters(item)]
+    if config.getoption("no_clusters"):
+        items[:] = [item for item in items if "namespaces" not in item.fixturenames]
 
 
 def pytest_terminal_summary(terminalreporter, config):
@@ -47,6 +50,9 @@ def pytest_terminal_summary(terminalreporter, config):
             elif outcome == "xfailed":
                 skip = f" # SKIP known defect: {' '.join(report.wasxfail.split())}"
             lines[report.nodeid] = f"{'not ok' if report.failed else 'ok'} - {report.nodeid}{skip}"
+            if report.failed:  # tests/run reads from this whether the machine was too busy
+                printed = report.capstdout.splitlines()
+                lines[report.nodeid] += "".join(f"\n#   {line}" for line in printed)
 
     for line in *lines.values(), f"1..{len(lines)}":
         terminalreporter.write_line(line)
@@ -80,4 +86,10 @@ def namespaces():
 
 @pytest.fixture
 def cli(namespaces, tmp_path):
+    return Cli(tmp_path)
+
+
+@pytest.fixture
+def dry_cli(tmp_path):
+    """For commands that start no cluster. Such a test runs on every change."""
     return Cli(tmp_path)

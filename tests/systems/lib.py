@@ -21,7 +21,6 @@ ADAPTERS = ROOT / "src/adapters"
 PROGRAM = Path(os.getenv("RINGLEADER", ROOT / "build/ringleader")).resolve()
 ENVIRONMENT = os.environ | {
     "LC_ALL": "C.UTF-8",
-    "RINGLEADER_ASSUME_QUIET": "1",  # otherwise the load of other tests could make a FAIL inconclusive
     "SOURCE_TREE": str(ROOT),  # a node sees only the parts of /tmp that its environment names
 }
 

@@ -1,8 +1,5 @@
 """The agent, which runs the verbs of a Python adapter in threads or in forked processes."""
 
-# slow: it waits for real clusters.
-# workers: 2
-
 import contextlib
 import json
 import os

@@ -1,12 +1,10 @@
 """Several --app options: their sandbox, their logs, and the commands that repeat them."""
 
-# workers: 3
-
 import json
 import shlex
 
 import pytest
-from lib import PASS, USAGE, Cli
+from lib import PASS, USAGE
 
 pytestmark = pytest.mark.needs("redis")
 
@@ -76,8 +74,7 @@ def test_a_flood_of_output_does_not_hide_the_other_processes(cli):
     ],
     ids=["nine", "long", "empty", "requests", "long-patterns", "nine-patterns"],
 )
-def test_a_repeated_option_that_cannot_be_honored_is_rejected(tmp_path, options, error):
-    cli = Cli(tmp_path)
-    done = cli(f"survey redis {options}")
+def test_a_repeated_option_that_cannot_be_honored_is_rejected(dry_cli, options, error):
+    done = dry_cli(f"survey redis {options}")
     assert done.returncode == USAGE
     assert error in done.stderr

@@ -5,10 +5,6 @@ all those that must pass. They show that real observations reach the rules, whic
 unit/systems/app.c and unit/harness/survey_applications.c test in virtual time.
 """
 
-# slow: it waits for real clusters.
-# quiet: a steady load needs a share of the processor, and six clusters take one from others.
-# workers: 6
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Client measurements, on small fake systems."""
 
-# slow: it waits for real clusters.
-
 import json
 
 import pytest

@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from lib import USAGE, Cli
+from lib import USAGE
 
 MONITOR = "sentinel monitor shop 192.0.2.1 6379 2\n"
 
@@ -82,31 +82,28 @@ def test_each_node_is_read_back_and_has_its_own_files(cli):
         ("-n 4", "Your files describe 5 nodes, but the test has 4."),
     ],
 )
-def test_a_member_list_decides_the_topology_unless_it_is_given(tmp_path, options, line):
-    cli = Cli(tmp_path)
-    cli.write("sentinel.conf", sentinel_conf(servers=3, sentinels=5))
-    assert line in dry_run(cli, f"--config sentinel.conf {options}").stderr
+def test_a_member_list_decides_the_topology_unless_it_is_given(dry_cli, options, line):
+    dry_cli.write("sentinel.conf", sentinel_conf(servers=3, sentinels=5))
+    assert line in dry_run(dry_cli, f"--config sentinel.conf {options}").stderr
 
 
 @pytest.mark.needs("redis")
-def test_a_node_reuses_the_file_of_another_only_if_the_number_of_nodes_is_given(tmp_path):
-    cli = Cli(tmp_path)
-    cli.write("one.conf", "port 7001\n")
-    cli.write("two.conf", "port 7002\n")
+def test_a_node_reuses_the_file_of_another_only_if_the_number_of_nodes_is_given(dry_cli):
+    dry_cli.write("one.conf", "port 7001\n")
+    dry_cli.write("two.conf", "port 7002\n")
     files = "--config one.conf --config two.conf"
 
-    rejected = dry_run(cli, files)
+    rejected = dry_run(dry_cli, files)
     assert rejected.returncode == USAGE and "--config C:FILE" in rejected.stderr
-    assert "Files: one.conf on A; two.conf on B and C" in dry_run(cli, f"{files} -n 3").stderr
-    assert "has no node D" in dry_run(cli, "-n 3 --config D:one.conf").stderr
+    assert "Files: one.conf on A; two.conf on B and C" in dry_run(dry_cli, f"{files} -n 3").stderr
+    assert "has no node D" in dry_run(dry_cli, "-n 3 --config D:one.conf").stderr
 
 
 @pytest.mark.needs("redis")
-def test_the_plan_lists_what_the_files_do_not_specify(tmp_path):
-    cli = Cli(tmp_path)
-    cli.write("redis.conf", "hz 5\n")
-    cli.write("empty.conf", "# nothing\n")
-    plan = dry_run(cli, "--config redis.conf --config empty.conf").stderr
+def test_the_plan_lists_what_the_files_do_not_specify(dry_cli):
+    dry_cli.write("redis.conf", "hz 5\n")
+    dry_cli.write("empty.conf", "# nothing\n")
+    plan = dry_run(dry_cli, "--config redis.conf --config empty.conf").stderr
 
     assert "empty.conf, which has no settings, on no node" in plan
     assert "No file has a member list, so the test has 3 nodes" in plan

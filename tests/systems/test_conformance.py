@@ -3,8 +3,6 @@
 pytest tests/systems/test_conformance.py --systems 'patroni galera'
 """
 
-# workers: 6
-# quiet: a healthy cluster must meet its own short timeouts.
 # no sanitizer: it tests the adapters, and test_misconfigured.py runs the same C code.
 
 import json
@@ -319,7 +317,7 @@ def test_every_adapter_is_in_the_table():
 
 
 def test_a_healthy_cluster_passes(cli, system):
-    row = kill_leader(cli, system, RINGLEADER_ASSUME_QUIET="")  # load may extend the deadlines
+    row = kill_leader(cli, system)
 
     assert row["exit"] == PASS, row["reason"]
     assert row.phases() == dict.fromkeys(["baseline", "fault", "failover", "recovery"], "passed")
@@ -341,7 +339,7 @@ def test_a_healthy_cluster_passes(cli, system):
 
 
 def test_a_healthy_cluster_fails_over_three_times(cli, system):
-    row = kill_leader(cli, system, row="repeated-failover", RINGLEADER_ASSUME_QUIET="")
+    row = kill_leader(cli, system, row="repeated-failover")
     excuse_known_defect(system, row)
     rounds = row["passed_rounds"]
 
@@ -429,7 +427,7 @@ def test_a_rescheduled_leader_rejoins_or_is_reported(cli, system):
         assert "no node can change its address" in done.stderr
         return
 
-    row = kill_leader(cli, system, row="reschedule", RINGLEADER_ASSUME_QUIET="")
+    row = kill_leader(cli, system, row="reschedule")
     assert row.phases()["failover"] == "passed", row["reason"]
     if expected == PASS:
         assert row["exit"] == PASS, row["reason"]
@@ -441,7 +439,7 @@ def test_a_rescheduled_leader_rejoins_or_is_reported(cli, system):
 
 def test_a_restored_cluster_serves_its_running_clients_or_is_reported(cli, system):
     expected = TABLE[system].restore
-    row = kill_leader(cli, system, expected.change, row="restore", RINGLEADER_ASSUME_QUIET="")
+    row = kill_leader(cli, system, expected.change, row="restore")
     excuse_known_defect(system, row)
 
     assert row.events("restored"), row["reason"]

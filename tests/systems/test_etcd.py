@@ -1,13 +1,11 @@
 """etcd, beyond the conformance suite."""
 
-# workers: 2
-
 import os
 import re
 import sys
 
 import pytest
-from lib import FAIL, PASS, USAGE, Cli, assert_logs_match_trace
+from lib import FAIL, PASS, USAGE, assert_logs_match_trace
 
 pytestmark = pytest.mark.needs("etcd")
 
@@ -37,21 +35,19 @@ def test_an_unknown_flag_is_reported_with_the_servers_message(cli):
     assert "flag provided but not defined: -colour" in done.stderr
 
 
-def test_a_broken_python_is_reported(tmp_path):
-    cli = Cli(tmp_path)
-    cli.write("bin/python3", "#!/bin/sh\necho 'SyntaxError: invalid syntax' >&2; exit 1\n")
-    done = cli("run leader-dies -- etcd", PATH=f"{cli.directory}/bin:{os.environ['PATH']}")
+def test_a_broken_python_is_reported(dry_cli):
+    dry_cli.write("bin/python3", "#!/bin/sh\necho 'SyntaxError: invalid syntax' >&2; exit 1\n")
+    done = dry_cli("run leader-dies -- etcd", PATH=f"{dry_cli.directory}/bin:{os.environ['PATH']}")
 
     assert "etcd failed on the verb `describe`: SyntaxError: invalid syntax" in done.stderr
 
 
 @pytest.mark.slow
-def test_a_missing_server_is_reported_with_the_command_that_installs_it(tmp_path):
-    cli = Cli(tmp_path)
+def test_a_missing_server_is_reported_with_the_command_that_installs_it(dry_cli):
     install = "sudo apt install etcd-server python3-etcd3 python3-yaml"
-    (cli.directory / "python3").symlink_to(sys.executable)
-    done = cli("run leader-dies -- etcd", PATH=cli.directory)
-    listed = cli("list systems", PATH=cli.directory)
+    (dry_cli.directory / "python3").symlink_to(sys.executable)
+    done = dry_cli("run leader-dies -- etcd", PATH=dry_cli.directory)
+    listed = dry_cli("list systems", PATH=dry_cli.directory)
 
     assert done.returncode == USAGE
     assert done.stderr == f"ringleader: etcd is not installed: {install}\n"
@@ -116,7 +112,7 @@ def test_an_exited_server_fails_with_its_reason_on_any_machine(cli):
         expect ready within 1s
     """
     cli.write("wiped.ring", scenario)
-    run = cli.runs("run wiped.ring", "-- etcd", RINGLEADER_ASSUME_QUIET="")["wiped"]
+    run = cli.runs("run wiped.ring", "-- etcd")["wiped"]
 
     assert run["exit"] == FAIL
     assert re.search(r"C exited with status [12]: .*(bootstrapped|tocommit)", run["failures"][0])

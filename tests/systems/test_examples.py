@@ -1,7 +1,5 @@
 """The test suites in assets/tests. In each, the tuned driver passes and its defaults do not."""
 
-# workers: 3
-# quiet: a healthy cluster must meet its own short timeouts.
 # no sanitizer: test_with.py runs the same C code.
 
 import shutil

@@ -1,7 +1,6 @@
 """`survey --expected` and `--update`, end to end."""
 
-# slow: it waits for many small clusters.
-# workers: 3
+# alone: it starts two clusters at once.
 
 import re
 

@@ -1,5 +1,7 @@
 """The fence device, on a fake system whose actions use it."""
 
+# threads: it runs under ThreadSanitizer, too.
+
 import re
 
 from lib import PASS

@@ -1,8 +1,5 @@
 """Scheduled jobs that are claimed in Redis."""
 
-# slow: it waits for real clusters.
-# workers: 2
-
 import re
 
 import pytest

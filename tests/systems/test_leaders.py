@@ -1,7 +1,5 @@
 """Fake systems with several leaders, by design or by mistake."""
 
-# slow: it waits for real clusters.
-
 import re
 
 from lib import FAIL, PASS

@@ -1,8 +1,5 @@
 """Services that hold a lock in a real store."""
 
-# slow: it waits for real clusters.
-# workers: 2
-
 import re
 
 import pytest

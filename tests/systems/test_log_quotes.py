@@ -1,7 +1,5 @@
 """A run that does not pass quotes the servers' logs. unit/systems/log_quotes.c has the rules."""
 
-# workers: 3
-
 import json
 import re
 

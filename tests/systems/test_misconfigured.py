@@ -1,7 +1,5 @@
 """Redis configurations that cannot fail over, or not even start."""
 
-# workers: 2
-
 import re
 
 import pytest

@@ -1,4 +1,4 @@
-"""--publish and --host-port. Their usage errors are in usage.txt."""
+"""--publish and --host-port. Their usage errors are in cli/systems/usage.txt."""
 
 import contextlib
 import hashlib

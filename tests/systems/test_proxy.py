@@ -1,13 +1,11 @@
 """The user's haproxy.cfg: how it is read, which nodes run, and a real HAProxy with it."""
 
-# workers: 2
-
 import re
 from unittest import mock
 
 import pytest
 from configs import DATA, BUILT_IN, altered, configured, head_values
-from lib import PASS, USAGE, Cli, needs_haproxy
+from lib import PASS, USAGE, needs_haproxy
 from ringleader import UsageError
 
 MEMBERS = {"10.0.0.1": (), "10.0.0.2": (), "10.0.0.3": ()}
@@ -258,19 +256,17 @@ def test_untestable_files_are_rejected(text, problem):
         (3, "--config lb --config ./lb", USAGE, "a proxy runs one haproxy.cfg"),
     ],
 )
-def test_the_file_decides_the_nodes(tmp_path, servers, options, code, text):
-    cli = Cli(tmp_path)
-    cli.write("lb", listen(servers=servers))
-    done = dry_run(cli, options)
+def test_the_file_decides_the_nodes(dry_cli, servers, options, code, text):
+    dry_cli.write("lb", listen(servers=servers))
+    done = dry_run(dry_cli, options)
     assert done.returncode == code and text in done.stderr
 
 
 @needs_haproxy
 @pytest.mark.needs("redis")
-def test_haproxy_rejects_a_line_by_its_number_and_without_the_password(tmp_path):
-    cli = Cli(tmp_path)
-    cli.write("lb", "# a comment\n" + listen("stats auth admin:example-phrase", "example-phrase"))
-    done = dry_run(cli, "--config lb")
+def test_haproxy_rejects_a_line_by_its_number_and_without_the_password(dry_cli):
+    dry_cli.write("lb", "# a comment\n" + listen("stats auth admin:example-phrase", "example-phrase"))
+    done = dry_run(dry_cli, "--config lb")
     assert done.returncode == USAGE
     assert "rejects it: line 5: unknown keyword" in done.stderr
     assert "example-phrase" not in done.stderr

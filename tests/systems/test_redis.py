@@ -1,7 +1,5 @@
 """Redis with Sentinel, beyond the conformance suite."""
 
-# workers: 2
-
 import re
 from functools import partial
 

@@ -1,8 +1,5 @@
 """The verdicts after a restore, on a small fake system. backups.txt tests the copies."""
 
-# slow: it waits for real clusters.
-# workers: 2
-
 import json
 
 import pytest

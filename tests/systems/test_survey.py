@@ -1,7 +1,6 @@
 """`survey` end to end, from the command line to the saved files."""
 
-# slow: it waits for many small clusters.
-# workers: 3
+# alone: it starts two clusters at once.
 
 import json
 import re
@@ -130,7 +129,7 @@ def test_a_cluster_that_does_not_start_affects_only_its_own_row(cli):
 def test_a_fault_counts_only_if_it_had_an_effect(cli):
     cli.write("two-links", "link-cut-3 skip\nlink-cut-4 skip\n")
     options = "--only link-cut,hung-disk --expected two-links --set failover=3s -- redis"
-    rows = cli.runs("survey", options, RINGLEADER_ASSUME_QUIET="")
+    rows = cli.runs("survey", options)
     del rows["link-cut-3"], rows["link-cut-4"]
 
     assert {name: row.phases()["fault"] for name, row in rows.items()} == {
@@ -142,7 +141,7 @@ def test_a_fault_counts_only_if_it_had_an_effect(cli):
 
 
 def test_each_link_has_a_row_and_the_last_has_another_leader(cli):
-    rows = cli.runs("survey", f"--only link-cut -j 4 -- {RELUCTANT} 3")
+    rows = cli.runs("survey", f"--only link-cut -j 2 -- {RELUCTANT} 3")
 
     assert [row["link"] for row in rows.values()] == [
         "A (leader) and B (first follower)",
@@ -157,7 +156,7 @@ def test_each_link_has_a_row_and_the_last_has_another_leader(cli):
 
 
 def test_the_switchover_for_that_row_is_tried_three_times(cli):
-    row = cli.runs("survey", f"--only link-cut -j 4 -- {RELUCTANT} 4")["link-cut-4"]
+    row = cli.runs("survey", f"--only link-cut -j 2 -- {RELUCTANT} 4")["link-cut-4"]
 
     assert row["link"] == "A (leader) and C (last follower)"
     assert "is still the leader" in str(row["display"]["notes"])

@@ -1,7 +1,5 @@
 """The version and settings of each node, `programs=`, and upgrades, on a fake system."""
 
-# workers: 3
-
 import json
 import shutil
 

@@ -1,5 +1,6 @@
 """`ringleader with`, and `do` and `exec` under it, on a fake system that starts at once."""
-# workers: 3
+
+# alone: it starts two clusters at once.
 
 import json
 import os

@@ -1,3 +1,4 @@
+/* real time: it runs on threads. */
 /* threads: it runs under ThreadSanitizer, too. */
 /* Runs random commands on real threads at ten times normal speed, and checks every event.
  *

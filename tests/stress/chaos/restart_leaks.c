@@ -1,3 +1,4 @@
+/* real time: it runs on threads. */
 /* threads: it runs under ThreadSanitizer, too. */
 /* Tests that ten thousand kills and revivals leak no threads, descriptors or memory. */
 #include <unistd.h>

@@ -1,3 +1,4 @@
+/* slow with a sanitizer: it simulates many runs. */
 /* Tests whole elections on many rings in virtual time: their duration, their message count, and
  * subtle rules that random faults rarely exercise.  Cases that can be written as a scenario are in
  * tests/data/scenarios. */

@@ -1,3 +1,4 @@
+/* slow with a sanitizer: it simulates many runs. */
 /* Tests the recovery check on synthetic graphs.  The depth-first search is compared with the
  * definitions, computed from the longest paths between all pairs of states. */
 #include "harness/model_checker/search.h"

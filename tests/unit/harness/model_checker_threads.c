@@ -1,4 +1,5 @@
 /* threads: it runs under ThreadSanitizer, too. */
+/* slow with a sanitizer: it searches many states. */
 /* Tests that the search visits every state exactly once, with any number of threads and while its
  * table grows.  The model is a grid in which each move goes one step right or down. */
 #include "harness/model_checker/search.h"

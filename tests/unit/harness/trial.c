@@ -1,3 +1,4 @@
+/* slow with a sanitizer: it simulates many runs. */
 /* deep: more random cases. */
 /* Tests random fault plans.  A plan stays within the guarantees of its policy, causes no violation,
  * reaches the important situations, and detects broken rules.  A failing plan can be shrunk. */

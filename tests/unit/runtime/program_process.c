@@ -1,3 +1,4 @@
+/* real time: it waits for the timeouts of processes. */
 /* Tests that a program's lines arrive whole, that its exit is reported, and that none of its
  * processes outlives the launcher. */
 #include <fcntl.h>

@@ -1,3 +1,4 @@
+/* real time: it runs on threads. */
 /* threads: it runs under ThreadSanitizer, too. */
 /* Tests programs in real time, with real processes and pipes.  In most tests, node A behaves
  * differently from the others. */

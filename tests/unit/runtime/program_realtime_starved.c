@@ -1,3 +1,4 @@
+/* real time: it runs on threads. */
 /* threads: it runs under ThreadSanitizer, too. */
 /* Tests that a program in real time is not blamed for a busy machine.  The load is simulated by
  * wrapping process_is_busy(); program_starved.c has a test with real load. */

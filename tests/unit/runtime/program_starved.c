@@ -1,3 +1,4 @@
+/* real time: it waits for the timeouts of processes. */
 /* Tests that a program in virtual time is not blamed for the time that it waits for a CPU. */
 #include <sched.h>
 #include <stdlib.h>

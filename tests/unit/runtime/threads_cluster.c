@@ -1,3 +1,4 @@
+/* real time: it runs on threads. */
 /* threads: it runs under ThreadSanitizer, too. */
 /* Tests the built-in election on real threads: faults, event order, threads and descriptors. */
 #include <fcntl.h>

@@ -1,3 +1,4 @@
+/* real time: it runs on threads. */
 /* threads: it runs under ThreadSanitizer, too. */
 /* Tests that the CPU meter, which keeps files open between readings, still notices new and ended
  * threads and processes, and closes all its descriptors. */

@@ -1,3 +1,4 @@
+/* real time: it runs on threads. */
 /* threads: it runs under ThreadSanitizer, too. */
 /* Tests that a failure to get a thread or a descriptor gives a clear error and leaks nothing. */
 #include <errno.h>

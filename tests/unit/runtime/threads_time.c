@@ -1,3 +1,4 @@
+/* real time: it runs on threads. */
 /* threads: it runs under ThreadSanitizer, too. */
 /* Tests that cluster time can pause, step and change speed, and that it excludes suspensions.  The
  * pacer is tested alone first, and then with a cluster on threads. */

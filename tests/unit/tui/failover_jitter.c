@@ -1,3 +1,4 @@
+/* slow with a sanitizer: it simulates many runs. */
 /* deep: ten times as many failovers. */
 /* Tests that with the dashboard's timers, killing the leader causes a single election around the
  * ring, even if each hop takes up to 50% longer than nominal. */
