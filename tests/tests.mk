@@ -167,6 +167,8 @@ SYSTEM_SOURCES = $(addprefix src/,$(SYSTEM_OBJECTS))
 CHANGED_SOURCES = $(patsubst include/%,src/%,$(addsuffix .c,$(basename \
     $(shell git diff --name-only '$(BASE)' -- '*.[ch]'; git ls-files --others --exclude-standard -- '*.[ch]'))))
 TIDY_SOURCES = $(filter $(if $(BASE),$(CHANGED_SOURCES),%),$(SOURCES) $(wildcard src/web/*.c))
+# A header of the tests is checked by itself, because its users may be exempt.
+TIDY_TESTS = $(filter $(if $(BASE),$(CHANGED_SOURCES) $(CHANGED_SOURCES:.c=.h),%),$(filter %.c %.h,$(shell .ci/linted-tests)))
 tidy: ## clang-tidy on src/ and the linted tests; BASE=origin/main checks only what has changed since
 	@$(if $(BASE),git rev-parse --verify '$(BASE)^{commit}' > /dev/null)
 	@$(if $(filter src/web/%,$(TIDY_SOURCES)),.ci/deps web)
@@ -174,6 +176,7 @@ tidy: ## clang-tidy on src/ and the linted tests; BASE=origin/main checks only w
 	.ci/tidy $(STD_CFLAGS) $(HEADERS) -- $(filter-out $(SYSTEM_SOURCES) src/web/%,$(TIDY_SOURCES)) || status=1; \
 	.ci/tidy $(STD_CFLAGS) $(HEADERS) $(SYSTEM_CFLAGS) $(FULL_CFLAGS) $(VERSION_CFLAGS) -- $(filter $(SYSTEM_SOURCES),$(TIDY_SOURCES)) || status=1; \
 	.ci/tidy $(WEB_CFLAGS) $(VERSION_CFLAGS) -- $(filter src/web/%,$(TIDY_SOURCES)) || status=1; \
+	.ci/tidy -x c $(STD_CFLAGS) $(HEADERS) $(SYSTEM_CFLAGS) $(FULL_CFLAGS) -Itests $(CMOCKA_CFLAGS) -- $(TIDY_TESTS) || status=1; \
 	exit $$status
 
 .PHONY: format format-check

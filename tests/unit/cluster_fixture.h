@@ -492,7 +492,7 @@ static inline void tick(void) {
 }
 
 static inline int64_t us_of(const char *seconds) {
-    return (int64_t)(atof(seconds) * 10 + 0.5) * TICK_US;
+    return (int64_t)(strtod(seconds, NULL) * 10 + 0.5) * TICK_US;
 }
 
 static inline void read_feature(const char *word) {
@@ -632,7 +632,7 @@ static inline struct expected_row read_expected(const char *name, const char *te
     FILE *temp = tmpfile();
     REQUIRE(temp != NULL);
     fprintf(temp, "%s %.*s\n", name, (int)strcspn(terms, "]"), terms);
-    rewind(temp);
+    assert_int_equal(fseek(temp, 0, SEEK_SET), 0);
 
     assert_int_equal(
         expected_file_read(&file, text_temp("/dev/fd/%d", fileno(temp)), &header, false),
