@@ -5,6 +5,8 @@
 set -u
 [ -z "${ALL:-}" ] || export MEMORY_VISITS=${MEMORY_VISITS:-3}
 [ -z "${SAN:-}" ] || { echo "1..0 # SKIP a sanitizer allocates itself"; exit 0; }
+# The output of each run is compared with that of the first, so it must not mention the load.
+export RINGLEADER_ASSUME_QUIET=1
 program=$(realpath "${RINGLEADER:-build/ringleader}")
 here=$(mktemp -d)
 trap 'rm -r "$here"' EXIT
