@@ -14,6 +14,7 @@
 #include "core/base/error.h"
 #include "core/base/json.h"
 #include "core/base/node.h"
+#include "core/base/redact.h"
 #include "core/base/text.h"
 #include "core/checker/verdict.h"
 #include "core/trace/property.h"
@@ -234,8 +235,16 @@ static void write_verbatim(struct writer *out, const char *key, const char *json
     if (json[0] == '\0')
         return;
 
-    writer_literal(out, key, "");
-    print_lines(out->out, json);
+    /* It may come from the results of an earlier release, which hid fewer secrets. */
+    char *redacted = xstrdup(json);
+    for (char *at = redacted; (at = strchr(at, '"')) != NULL;) {
+        const size_t length = json_length(at);
+        redact_in_place(at + 1, length - 2);
+        at += length;
+    }
+
+    writer_literal(out, key, redacted);
+    free(redacted);
 }
 
 /* Writes the "summary" object, followed by any extra members from summary->source. */

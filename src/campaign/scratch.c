@@ -16,6 +16,7 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "runtime/io/output.h"
+#include "runtime/program/redact_file.h"
 #include "runtime/session/engine.h"
 #include "runtime/session/programs.h"
 #include "runtime/session/subject_session.h"
@@ -85,6 +86,8 @@ void scratch_save_logs(const struct run_spec *spec, const struct engine *engine)
     for (uint8_t node = 0; node < spec->header.cluster.node_count && spec->scratch_log_dir != NULL;
          node++)
         save_log(engine, node, spec->scratch_log_dir);
+    if (spec->scratch_log_dir != NULL)
+        redact_files(spec->scratch_log_dir);
 }
 
 bool scratch_has_logs(const struct scratch *self) {

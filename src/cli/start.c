@@ -18,6 +18,7 @@
 #include "runtime/io/interrupt.h"
 #include "runtime/io/version.h"
 #include "runtime/session/diagnostics.h"
+#include "runtime/session/known_secrets.h"
 #include "runtime/session/programs.h"
 #include "runtime/threads/memory.h"
 #include "tui/tui_main.h"
@@ -61,6 +62,13 @@ int start_run_command(int argc, char **argv) {
     const struct sigaction ignore = { .sa_handler = SIG_IGN };
     sigaction(SIGPIPE, &ignore, NULL);
     sigaction(SIGXFSZ, &ignore, NULL);
+
+    if (!known_secrets_add_environment() || !known_secrets_add_arguments(argv + 1))
+        return diagnostics_report(
+            err_describe(&info, ERR_USAGE,
+                         "too many passwords and keys to redact, in the environment and the "
+                         "arguments; unset those that the run does not need"),
+            &info);
 
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE) {

@@ -2,6 +2,7 @@
 #include "report/command_line.h"
 
 #include "core/base/macros.h"
+#include "core/base/redact.h"
 #include "core/base/text.h"
 #include "core/scenario/setting.h"
 
@@ -88,4 +89,5 @@ void command_line_format(const struct command_line *self, const struct command_l
     /* A truncated command would reproduce something else. */
     if (out->truncated)
         *out = text_init(out->data, out->capacity);
+    redact_in_place(out->data, out->length);
 }

@@ -4,7 +4,7 @@
  * Display text is read by people.  If it does not fit, it is cut at a character boundary and ends
  * with "...".  File names, arguments and traces may contain terminal controls or direction marks,
  * so the formatter escapes unprintable characters, as in \u001b.  Backslashes are not escaped, so
- * escaping twice is harmless.
+ * escaping twice is harmless.  The formatter also hides the secrets in its arguments (redact.h).
  *
  * Exact text is read by a program: a path, command, setting, pattern or line of a protocol.  It is
  * never escaped or shortened.  If it does not fit, it becomes empty, and the caller must report an
@@ -36,13 +36,18 @@ struct text text_init_exact(char *buffer, size_t bytes);
 void text_append(struct text *self, const char *string);
 /* Appends `length` bytes without escaping.  The string need not be NUL-terminated. */
 void text_append_n(struct text *self, const char *string, size_t length);
+/* Like text_append_n(), but hides secrets. */
+void text_append_redacted(struct text *self, const char *string, size_t length);
+/* The same, but the text between the secrets is passed to `append`, which may escape it. */
+void text_append_with_stars(struct text *self, const char *string, size_t length,
+                            void (*append)(struct text *, const char *, size_t));
 void text_append_char(struct text *self, char c);
 void text_append_spaces(struct text *self, int count);        /* none if count is negative */
 void text_append_codepoint(struct text *self, uint32_t code); /* encoded as UTF-8 */
 
 /* Appends what printf would print, so widths and precisions count bytes.  The one difference is
- * that display text escapes the arguments of %s and %c.  It supports all of ISO C but %n and wide
- * characters, which fail an assertion.  To align by columns, see text_append_padded(). */
+ * that display text escapes and redacts the arguments of %s.  It supports all of ISO C but %n and
+ * wide characters, which fail an assertion.  To align by columns, see text_append_padded(). */
 void text_appendf(struct text *self, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void text_vappendf(struct text *self, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));

@@ -1,5 +1,5 @@
 /* Terminal-safe printing.  The format string is trusted, but %s arguments are not, so their control
- * characters are escaped.  Formats are those of text_appendf(). */
+ * characters are escaped and their secrets hidden.  Formats are those of text_appendf(). */
 #pragma once
 
 #include <stdarg.h>
@@ -18,6 +18,8 @@ void print_va_list(FILE *out, const char *format, va_list arguments)
 void print_escaped(FILE *out, const char *string, const char *special);
 /* Prints `string` as a JSON string.  Invalid UTF-8 is made visible. */
 void print_quoted(FILE *out, const char *string);
+/* The same without hiding secrets, for a terminal's commands. */
+void print_quoted_verbatim(FILE *out, const char *string);
 
 /* A line of text returned by value, like struct short_text. */
 struct line_text {
@@ -30,7 +32,8 @@ struct line_text did_you_mean(const char *word, const char *const *words, int co
 
 /* Prints the first character of `string` and returns its length in bytes. */
 size_t print_character(FILE *out, const char *string);
-/* Prints text of any length, preserving its line breaks. */
+/* Prints text of any length, preserving its line breaks.  It hides no secrets, so it is for our own
+ * text, and for display text. */
 void print_lines(FILE *out, const char *string);
 /* Like print_lines(), up to `end`. */
 void print_lines_until(FILE *out, const char *string, const char *end);

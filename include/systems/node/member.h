@@ -60,7 +60,7 @@ extern const char *const member_pattern_variables[WORK_ENDS + 1];
 #define MEMBER_ROOT_VARIABLE "RINGLEADER_ROOT"
 /* If set, the member will get no disk fault. */
 #define MEMBER_RELIABLE_DISK_VARIABLE "RINGLEADER_RELIABLE_DISK"
-/* The list for redact_inherit(). */
+/* The list of known_secrets_list(). */
 #define MEMBER_SECRETS_VARIABLE "RINGLEADER_SECRETS"
 /* Lists the commands that the user supplied instead of an adapter.  Each item is a name from
  * member_verb_variables, or MEMBER_USER_INSTANCE for a service instance. */

@@ -6,7 +6,7 @@ from pathlib import Path
 
 _DEFINITION = Path(__file__).with_suffix(".inc").read_text(encoding="utf-8")
 _KINDS: list[tuple[str, str]] = re.findall(r'^X\("(.+)", (\w+)\)', _DEFINITION, re.MULTILINE)
-_SECRET_KINDS = ("SECRET", "PASSWORD", "TOKEN")
+_SECRET_KINDS = ("SECRET", "PASSWORD", "TOKEN", "DIRECTIVE", "LOGIN")
 
 _NAME = re.compile(r"[\w.-]+")
 _VALUE = re.compile(

@@ -14,6 +14,7 @@
 
 #include "core/base/macros.h"
 #include "core/base/node.h"
+#include "core/base/redact.h"
 #include "core/base/require.h"
 #include "core/base/time.h"
 
@@ -39,6 +40,7 @@ static void overflow(struct text *self) {
     self->truncated = true;
     self->length = 0;
     if (!self->is_exact) {
+        redact_in_place(self->data, self->capacity - 1); /* before the mark hides a part */
         const size_t dots = min_size(sizeof mark, self->capacity) - 1;
         self->length = self->capacity - 1 - dots;
         while (self->length > 0 && text_is_continuation(self->data[self->length]))
@@ -58,8 +60,31 @@ void text_append_n(struct text *self, const char *string, size_t length) {
     memmove(self->data + self->length, string, fitting);
     self->length += fitting;
     self->data[self->length] = '\0';
-    if (fitting < length)
+    if (fitting < length) {
+        /* What is left of a secret might not be recognized later. */
+        redact_copy(string, length, self->data + self->length - fitting, fitting);
         overflow(self);
+    }
+}
+
+void text_append_with_stars(struct text *self, const char *string, size_t length,
+                            void (*append)(struct text *, const char *, size_t)) {
+    if (self->truncated)
+        return;
+
+    const char *at = string;
+    struct redaction secrets = redaction_begin(string, length);
+    for (struct byte_range secret; !self->truncated && redaction_next(&secrets, &secret);) {
+        append(self, at, (size_t)(secret.begin - at));
+        for (at = secret.begin; at < secret.end; at++)
+            text_append_char(self, '*');
+    }
+
+    append(self, at, length - (size_t)(at - string));
+}
+
+void text_append_redacted(struct text *self, const char *string, size_t length) {
+    text_append_with_stars(self, string, length, text_append_n);
 }
 
 void text_append(struct text *self, const char *string) {
@@ -333,7 +358,7 @@ static void append_escaped(struct text *self, const char *string, size_t length)
 static void append_string(struct text *self, int width, const char *string, size_t length) {
     const int padding = length < (size_t)abs(width) ? abs(width) - (int)length : 0;
     text_append_spaces(self, width > 0 ? padding : 0);
-    append_escaped(self, string, length);
+    text_append_with_stars(self, string, length, append_escaped);
     text_append_spaces(self, width < 0 ? padding : 0);
 }
 
@@ -447,7 +472,7 @@ void text_vappendf(struct text *self, const char *format, va_list arguments) {
 void text_append_padded(struct text *self, const char *string, int columns) {
     const int padding = abs(columns) - text_columns(string);
     text_append_spaces(self, columns > 0 ? padding : 0);
-    append_escaped(self, string, strlen(string));
+    text_append_with_stars(self, string, strlen(string), append_escaped);
     text_append_spaces(self, columns < 0 ? padding : 0);
 }
 

@@ -9,6 +9,7 @@
 #include "core/base/error.h"
 #include "core/base/json.h"
 #include "core/base/node.h"
+#include "core/base/redact.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -224,32 +225,61 @@ const char *event_field_name(const struct event_info *kind, int i) {
 
 /* ---- writing ---- */
 
-/* Writes a JSON string, preceded by a comma if needed.  Invalid UTF-8 becomes '?', so that no text
- * grows too long to be read back. */
-static void write_string(struct text *out, const char *string) {
-    /* The caller has written at least the opening "{", so there is a last character. */
-    if (strchr("{[:", out->data[out->length - 1]) == NULL)
-        text_append_char(out, ',');
-    text_append_char(out, '"');
-
-    while (*string != '\0') {
+/* Invalid UTF-8 becomes '?', so that no text grows too long to be read back. */
+static void append_escaped(struct text *out, const char *string, size_t length) {
+    for (const char *end = string + length; string < end;) {
         /* Copy a run of printable ASCII, then handle the character after it. */
         size_t plain = 0;
-        while (string[plain] >= ' ' && string[plain] <= '~' && string[plain] != '"' &&
-               string[plain] != '\\')
+        while (string + plain < end && string[plain] >= ' ' && string[plain] <= '~' &&
+               string[plain] != '"' && string[plain] != '\\')
             plain++;
 
         text_append_n(out, string, plain);
         string += plain;
+        if (string == end)
+            break;
+
         if (*string == '"' || *string == '\\')
             text_append_char(out, '\\');
-
-        if (*string != '\0')
-            string += text_append_escaped_char(out, text_char_length(string, SIZE_MAX) > 0 ? string
-                                                                                           : "?");
+        const bool is_valid = text_char_length(string, (size_t)(end - string)) > 0;
+        string += text_append_escaped_char(out, is_valid ? string : "?");
     }
+}
 
+/* Writes a comma if needed, and the opening quote of a JSON string. */
+static void begin_string(struct text *out) {
+    /* The caller has written at least the opening "{", so there is a last character. */
+    if (strchr("{[:", out->data[out->length - 1]) == NULL)
+        text_append_char(out, ',');
     text_append_char(out, '"');
+}
+
+/* Writes one of our own words. */
+static void write_string(struct text *out, const char *string) {
+    begin_string(out);
+    append_escaped(out, string, strlen(string));
+    text_append_char(out, '"');
+}
+
+/* Writes what a user or a program wrote, without its secrets. */
+static void write_text(struct text *out, const char *string) {
+    begin_string(out);
+    text_append_with_stars(out, string, strlen(string), append_escaped);
+    text_append_char(out, '"');
+}
+
+static void write_command(struct text *out, const struct command *command) {
+    struct text statement = text_local(256);
+    command_print(command, &statement);
+    char *body = strchr(statement.data, '{');
+    const bool has_message = body != NULL && json_is_object(body);
+    redact_in_place(statement.data, statement.length);
+
+    /* Stars in place of a number are not JSON, and the trace must be readable. */
+    if (has_message && !json_is_object(body))
+        text_copy(body, statement.capacity - (size_t)(body - statement.data),
+                  "{\"type\":\"redacted\"}");
+    write_string(out, statement.data);
 }
 
 static void write_nodes(struct text *out, const char *prefix, struct node_set set) {
@@ -342,18 +372,15 @@ static void write_value(const struct json_field *field, const void *record, int6
         write_string(out, field_enum_name(field, number));
         break;
     case FIELD_TEXT:
-        write_string(out, at);
+        write_text(out, at);
         break;
     /* A seed is a string, because many JSON readers round integers beyond 53 bits. */
     case FIELD_SEED:
         text_appendf(out, "\"%" PRIu64 "\"", (uint64_t)number);
         break;
-    case FIELD_COMMAND: {
-        struct text statement = text_local(256);
-        command_print(at, &statement);
-        write_string(out, statement.data);
+    case FIELD_COMMAND:
+        write_command(out, at);
         break;
-    }
     case FIELD_OBJECT:
         text_append_char(out, '{');
         write_fields(field->inner, record, header, out);
@@ -362,7 +389,7 @@ static void write_value(const struct json_field *field, const void *record, int6
     case FIELD_TYPES:
         text_append_char(out, '{');
         for (int i = 0; i < verdict->type_count; i++) {
-            write_string(out, verdict->type[i].name);
+            write_text(out, verdict->type[i].name);
             text_appendf(out, ":%" PRIu64, verdict->type[i].count);
         }
         text_append_char(out, '}');
@@ -713,6 +740,7 @@ static void read_value(struct json_parser *parser, const struct json_field *fiel
     if (field->type == FIELD_TEXT) {
         struct text text = text_init(at, field->bytes);
         json_decode_string(value, &text);
+        redact_in_place(text.data, text.length); /* an earlier release hid less */
         if (text.truncated)
             fail(parser, "field `%s` is longer than %zu bytes", field->name, field->bytes - 1);
     } else if (field->type == FIELD_COMMAND) {

@@ -7,11 +7,11 @@
 #include "campaign/results_json.h"
 #include "core/base/json.h"
 #include "core/base/node.h"
+#include "core/base/redact.h"
 #include "core/base/text.h"
 #include "core/trace/event.h"
 #include "report/command_line.h"
 #include "runtime/io/writer.h"
-#include "runtime/program/redact.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/system_setup.h"
@@ -33,7 +33,7 @@ struct recording {
 
 static void write_input(const char *name, const char *value, struct writer *out) {
     struct text redacted = text_local(VALUE_BYTES);
-    redact_append(&redacted, value, strlen(value));
+    text_append_redacted(&redacted, value, strlen(value));
     if (redacted.length == 0)
         return;
 

@@ -13,11 +13,11 @@
 #include <strings.h>
 
 #include "core/base/macros.h"
+#include "core/base/redact.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "logs/read/fact.h"
 #include "logs/read/record.h"
-#include "logs/read/secrets.h"
 #include "logs/read/slice.h"
 #include "logs/read/timestamp.h"
 
@@ -54,7 +54,7 @@ static inline struct slice sanitize(char *at, char *end, bool may_have_colors) {
     while (end > at && (is_blank(end[-1]) || end[-1] == '\r' || end[-1] == '\n'))
         end--;
     memset(end, 0, LOG_PADDING_BYTES);
-    secrets_redact(at);
+    redact_in_place(at, (size_t)(end - at));
     return slice_between(memcmp(at, "\xEF\xBB\xBF", 3) == 0 ? at + 3 : at, end);
 }
 

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "core/base/macros.h"
+#include "core/base/redact.h"
 #include "core/base/text.h"
 #include "core/trace/summary.h"
 #include "runtime/io/output.h"
@@ -68,16 +69,29 @@ void print_lines_until(FILE *out, const char *string, const char *end) {
     }
 }
 
-void print_escaped(FILE *out, const char *string, const char *special) {
+static void put_escaped(FILE *out, const char *string, const char *special) {
     for (; *string != '\0'; string += print_character(out, string)) {
         if (strchr(special, *string) != NULL)
             fputc('\\', out);
     }
 }
 
+void print_escaped(FILE *out, const char *string, const char *special) {
+    char *redacted = xstrdup(string);
+    redact_in_place(redacted, strlen(redacted));
+    put_escaped(out, redacted, special);
+    free(redacted);
+}
+
 void print_quoted(FILE *out, const char *string) {
     fputc('"', out);
     print_escaped(out, string, "\"\\");
+    fputc('"', out);
+}
+
+void print_quoted_verbatim(FILE *out, const char *string) {
+    fputc('"', out);
+    put_escaped(out, string, "\"\\");
     fputc('"', out);
 }
 

@@ -13,8 +13,12 @@ static void begin_value(struct writer *self, const char *key) {
     if (self->needs_comma)
         fputc(',', self->out);
     self->needs_comma = true;
-    if (key != NULL)
-        print(self->out, "\"%s\":", key);
+    if (key == NULL)
+        return;
+
+    fputc('"', self->out);
+    print_lines(self->out, key);
+    fputs("\":", self->out);
 }
 
 void writer_begin(struct writer *self, const char *key, char bracket) {
@@ -42,7 +46,7 @@ void writer_new_line(struct writer *self) {
 
 void writer_literal(struct writer *self, const char *key, const char *value) {
     begin_value(self, key);
-    print(self->out, "%s", value);
+    print_lines(self->out, value); /* stars in a number would not be JSON */
 }
 
 void writer_string(struct writer *self, const char *key, const char *value) {

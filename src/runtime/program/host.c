@@ -315,8 +315,12 @@ void host_handle_state(struct host *self, uint8_t node, const struct parsed_line
         changes |= CHANGED_ROLE;
 
     program->is_leader_unreported = !program->has_reported_leader;
-    if ((state->fields & STATE_HAS_REASON) != 0)
-        json_decode_string(state->reason, &reason);
+    if ((state->fields & STATE_HAS_REASON) != 0) {
+        struct text uncut = text_local(4 * sizeof program->reason);
+        json_decode_string(state->reason, &uncut);
+        text_append_redacted(&reason, uncut.data, uncut.length);
+    }
+
     if (reason.length > 0 && !text_equal(reason.data, program->reason)) {
         memcpy(program->reason, reason.data, sizeof program->reason);
         changes |= CHANGED_ROLE; /* the same role for another reason */

@@ -205,7 +205,7 @@ static struct excerpt excerpt(const char *from, size_t length) {
     struct excerpt out;
     struct text raw = text_local(EXCERPT_BYTES + 8); /* one character more than is shown */
     struct text text = text_init(out.data, sizeof out.data);
-    text_append_n(&raw, from, length);
+    text_append_redacted(&raw, from, length);
     const char *rest = raw.data;
     while (*rest != '\0' && text.length < EXCERPT_BYTES)
         rest += text_append_escaped_char(&text, rest);

@@ -13,7 +13,7 @@
 #include "core/trace/kinds.h"
 #include "core/trace/node_names.h"
 #include "runtime/program/launcher.h"
-#include "runtime/program/redact.h"
+#include "runtime/session/known_secrets.h"
 #include "systems/node/components.h"
 #include "systems/node/fence_socket.h"
 #include "systems/node/member.h"
@@ -155,7 +155,7 @@ static void append_run_variables(const struct trace_header *header, const char *
     environment_append(out, "TIMEOUTS", setup->timeouts);
     environment_append(out, MEMBER_MOVABLE_VARIABLE, setup->movable_addresses ? "yes" : "no");
     environment_append(out, MEMBER_RELIABLE_DISK_VARIABLE, setup->has_reliable_disks ? "yes" : "");
-    environment_append(out, MEMBER_SECRETS_VARIABLE, redact_secret_list());
+    environment_append(out, MEMBER_SECRETS_VARIABLE, known_secrets_list());
     environment_append(out, "TMPDIR", "/run");
     environment_append(out, "PYTHONUNBUFFERED", "1");
     environment_append(out, "no_proxy", "*");

@@ -6,11 +6,11 @@
 
 #include "core/base/text.h"
 #include "core/trace/header.h"
-#include "runtime/program/redact.h"
+#include "runtime/session/known_secrets.h"
 #include "systems/node/node_config.h"
 
 /* Large enough for all variables, unless an adapter uses very many placeholders. */
-enum { ENVIRONMENT_BYTES = sizeof(struct system_config) + REDACT_LIST_BYTES + 16384 };
+enum { ENVIRONMENT_BYTES = sizeof(struct system_config) + KNOWN_SECRETS_LIST_BYTES + 16384 };
 
 /* Appends "NAME=value" and a NUL to a list of variables, unless the value is empty.  Here and
  * below, `out` must be an exact text. */

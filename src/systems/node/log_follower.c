@@ -11,7 +11,7 @@
 #include "core/network/network.h"
 #include "core/trace/node_names.h"
 #include "runtime/program/host.h"
-#include "runtime/program/redact.h"
+#include "runtime/program/redact_file.h"
 #include "runtime/threads/cluster.h"
 #include "systems/node/query.h"
 #include "systems/subject/trace/events.h"

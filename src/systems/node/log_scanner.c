@@ -17,10 +17,9 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
-#include "logs/read/secrets.h"
 #include "runtime/program/host.h"
 #include "runtime/program/process.h"
-#include "runtime/program/redact.h"
+#include "runtime/program/redact_file.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/system_commands.h"
@@ -211,7 +210,6 @@ static void emit_result(struct log_scanner *self, enum search_result result, uin
     system_event_init(&event, network->now_us, SYSTEM_EVENT_SEARCHED, node);
     system_event(&event)->search_result = (uint8_t)result;
     text_copy(event.custom_text, sizeof event.custom_text, line);
-    secrets_redact(event.custom_text);
     network_emit(network, &event);
     self->is_searching = false;
 }

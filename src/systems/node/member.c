@@ -48,11 +48,10 @@
 #include "core/base/time.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
-#include "logs/read/secrets.h"
 #include "runtime/program/stderr_tail.h"
 #include "runtime/program/process.h"
-#include "runtime/program/redact.h"
 #include "runtime/session/control_socket.h"
+#include "runtime/session/known_secrets.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/sys.h"
 #include "systems/clock/member_clock.h"
@@ -168,7 +167,7 @@ enum {
 
 static void write_redacted_line(int fd, const char *prefix, const char *line) {
     struct text shown = text_local(200);
-    redact_append(&shown, line, strlen(line));
+    text_append_redacted(&shown, line, strlen(line));
     sandbox_io_write_line(fd, prefix, shown.data);
 }
 
@@ -271,7 +270,7 @@ static void log_error_line(struct verb_process *verb, const char *line, size_t l
     (void)!writev(STDERR_FILENO,
                   (struct iovec[]){ { (void *)(uintptr_t)line, length }, { &end, 1 } }, 2);
 
-    redact_append(&redacted, line, length);
+    text_append_redacted(&redacted, line, length);
     stderr_tail_add(&verb->stderr_tail, redacted.data, redacted.length);
 }
 
@@ -322,7 +321,7 @@ static void report_write_result(struct member_process *self, const char *result)
     if (text_starts_with(result, "yes"))
         text_append(&redacted, result);
     else
-        redact_append(&redacted, result, strlen(result));
+        text_append_redacted(&redacted, result, strlen(result));
 
     if (self->is_write_pending)
         sandbox_io_report("wrote ", redacted.data);
@@ -373,7 +372,7 @@ static void begin_fresh_client(struct member_process *self, const char *number) 
 static void set_state(struct member_process *self, const char *state) {
     if (text_starts_with(state, ROLE_NAME_EXITED)) { /* it may quote the log */
         struct text redacted = text_init(self->state, sizeof self->state);
-        redact_append(&redacted, state, strlen(state));
+        text_append_redacted(&redacted, state, strlen(state));
     } else if (state[0] != '\0') {
         text_copy(self->state, sizeof self->state, state);
     }
@@ -409,7 +408,7 @@ static void report_setting(const char *line) {
     const int name_length = (int)strcspn(line, "=");
     struct text text = text_init(redacted, sizeof redacted);
     text_append_n(&text, line, (size_t)name_length);
-    redact_append(&text, line + name_length, strlen(line + name_length));
+    text_append_redacted(&text, line + name_length, strlen(line + name_length));
     sandbox_io_report("settings line ", redacted);
 }
 
@@ -1020,7 +1019,9 @@ void member_main(void) {
     if (!member_clock_prepare(&self.clock, pop_variable(MEMBER_CLOCK_VARIABLE), &info))
         sandbox_io_fail("", info.text);
 
-    redact_inherit(pop_variable(MEMBER_SECRETS_VARIABLE), secrets_ends_in_label);
+    if (!known_secrets_add(pop_variable(MEMBER_SECRETS_VARIABLE)) ||
+        !known_secrets_add_environment())
+        sandbox_io_fail("", "too many passwords and keys to redact");
 
     /* The verbs' commands come in variables, which the verbs are not to inherit. */
     for (int i = 0; i < MEMBER_VERB_COUNT; i++) {

@@ -157,7 +157,7 @@ static void announce_exec(pid_t cluster, pid_t member, uint8_t node, char *const
     /* The dashboard's `:exec` comes as `sh -c LINE`, and LINE is what its user has typed. */
     if (text_equal(command[0], "sh") && command[1] != NULL && text_equal(command[1], "-c") &&
         command[2] != NULL && command[3] == NULL) {
-        text_append(&line, command[2]);
+        text_append_redacted(&line, command[2], strlen(command[2]));
     } else {
         for (char *const *word = command; *word != NULL; word++) {
             text_append(&line, word == command ? "" : " ");

@@ -1,14 +1,12 @@
 /* Controls the members by writing request lines to their stdin.  member.c lists the requests. */
 #include "systems/node/members.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -26,7 +24,7 @@
 #include "runtime/program/host.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/process.h"
-#include "runtime/program/redact.h"
+#include "runtime/program/redact_file.h"
 #include "runtime/threads/sys.h"
 #include "systems/clock/member_clock.h"
 #include "systems/network/external_client.h"
@@ -209,42 +207,6 @@ static void close_external(struct process *process) {
     process_close(process);
 }
 
-/* Returns false if the file may still have secrets. */
-static bool redact_file(const char *path) {
-    struct stat status;
-    if (lstat(path, &status) != 0 || !S_ISREG(status.st_mode) || status.st_size == 0)
-        return true;
-
-    const int fd = open(path, O_RDWR | O_CLOEXEC);
-    if (fd < 0)
-        return false;
-
-    const size_t length = (size_t)status.st_size;
-    char *bytes = mmap(NULL, length, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
-    close(fd);
-    if (bytes == MAP_FAILED)
-        return false;
-
-    redact_in_place(bytes, length);
-    return munmap(bytes, length) == 0;
-}
-
-/* Redacts the secrets in the log files, and removes any file for which that fails. */
-static void redact_logs(const char *dir) {
-    DIR *entries = redact_secret_list()[0] != '\0' ? opendir(dir) : NULL;
-    if (entries == NULL)
-        return;
-
-    for (const struct dirent *entry; (entry = readdir(entries)) != NULL;) {
-        char path[LOG_DIR_BYTES + sizeof entry->d_name];
-        ENSURE(text_format_exact(path, sizeof path, "%s/%s", dir, entry->d_name));
-        if (!redact_file(path))
-            (void)unlink(path);
-    }
-
-    closedir(entries);
-}
-
 void members_close(struct members *self) {
     process_close_pipes(&self->external);
     process_close_pipes(&self->app);
@@ -255,7 +217,7 @@ void members_close(struct members *self) {
     for (uint8_t id = 0; id < self->node_count; id++)
         process_remove_node_dir(&self->host->node[id].process);
 
-    redact_logs(self->setup->log_dir);
+    redact_files(self->setup->log_dir);
 
     /* The members have ended, so there is nothing to wait for: the timeout is 0. */
     host_close(self->host, 0);

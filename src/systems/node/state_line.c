@@ -11,7 +11,6 @@
 #include "core/network/network.h"
 #include "core/trace/term.h"
 #include "core/trace/voters.h"
-#include "logs/read/secrets.h"
 #include "runtime/program/host.h"
 #include "runtime/program/node_protocol.h"
 #include "runtime/program/reported_state.h"
@@ -83,7 +82,6 @@ void state_line_emit_exit(struct host *host, uint8_t id, uint8_t status, const c
     system_event_init(&event, host->sim.network.now_us, SYSTEM_EVENT_SERVER_EXIT, id);
     system_event(&event)->exit_status = status;
     text_copy(event.custom_text, sizeof event.custom_text, error);
-    secrets_redact(event.custom_text);
     network_emit(&host->sim.network, &event);
 }
 

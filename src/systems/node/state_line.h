@@ -44,6 +44,6 @@ bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
 bool state_line_emit_changes(struct host *host, uint8_t id, const struct state_line *line,
                              bool reports_leaders);
 
-/* Emits a SYSTEM_EVENT_SERVER_EXIT.  `error` is a log line with the known secrets redacted, or
+/* Emits a SYSTEM_EVENT_SERVER_EXIT.  `error` is a log line with its secrets redacted, or
  * "". */
 void state_line_emit_exit(struct host *host, uint8_t id, uint8_t status, const char *error);

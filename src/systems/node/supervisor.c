@@ -24,7 +24,6 @@
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "runtime/program/process.h"
-#include "runtime/program/redact.h"
 #include "runtime/threads/sys.h"
 #include "systems/node/components.h"
 #include "systems/node/sandbox_io.h"
@@ -229,7 +228,7 @@ static void poll_action(struct supervisor *self) {
 
     struct text message = text_local(LINE_BYTES);
     text_appendf(&message, "ended %ld %d ", self->action_id, self->action.status);
-    redact_append(&message, self->last_line, strlen(self->last_line));
+    text_append_redacted(&message, self->last_line, strlen(self->last_line));
     reply(message.data);
     release_action(self);
 }

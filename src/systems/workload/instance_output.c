@@ -14,12 +14,12 @@
 #include <unistd.h>
 
 #include "core/base/error.h"
+#include "core/base/redact.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "runtime/program/stderr_tail.h"
 #include "runtime/program/process.h"
-#include "runtime/program/redact.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/sys.h"
 #include "systems/node/sandbox_io.h"

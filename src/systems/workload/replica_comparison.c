@@ -9,7 +9,6 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/trace/event.h"
-#include "runtime/program/redact.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/health.h"
 #include "systems/workload/clients.h"
@@ -107,7 +106,7 @@ void replica_comparison_handle_line(struct replica_comparison *self, uint8_t nod
         read->result = COMPARISON_NO_DATA;
     } else if (word_count > 1 || !text_parse_uint(word, strlen(word), &number)) {
         struct text shown = text_local(61);
-        redact_append(&shown, line, strlen(line));
+        text_append_redacted(&shown, line, strlen(line));
         fail_read(read,
                   text_temp("expected a number, `in-sync` or `no-data`, but got `%s`", shown.data));
     } else if (number > 0 && number <= self->clients->count) {

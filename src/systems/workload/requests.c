@@ -12,9 +12,9 @@
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "runtime/program/redact_file.h"
 #include "runtime/program/stderr_tail.h"
 #include "runtime/program/process.h"
-#include "runtime/program/redact.h"
 #include "runtime/threads/sys.h"
 #include "systems/node/sandbox_io.h"
 

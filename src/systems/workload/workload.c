@@ -22,7 +22,6 @@
 #include "core/trace/kinds.h"
 #include "core/trace/voters.h"
 #include "runtime/program/host.h"
-#include "runtime/program/redact.h"
 #include "systems/network/virtual_network.h"
 #include "systems/node/members.h"
 #include "systems/node/query.h"
@@ -224,7 +223,7 @@ static void handle_found(struct workload *self, uint8_t id, const char *printed)
         clients_record_found(clients_of(self), id, number);
     } else if (first[0] != '\0') {
         struct text shown = text_local(61);
-        redact_append(&shown, printed, strlen(printed));
+        text_append_redacted(&shown, printed, strlen(printed));
         host_report_protocol_error(self->host, id, PROTOCOL_ERROR_LINE,
                                    "'s client read `%s`; expected one number per line", shown.data);
     }

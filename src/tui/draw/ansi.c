@@ -167,7 +167,7 @@ static void write_event(const struct asciicast *self, int64_t now_us, char kind,
     const long long us = now_us - self->start_us;
     /* A JSON array: seconds since the first frame, the kind, and the data as a quoted string. */
     fprintf(self->file, "[%lld.%06lld, \"%c\", ", us / US_PER_S, us % US_PER_S, kind);
-    print_quoted(self->file, data);
+    print_quoted_verbatim(self->file, data);
     fputs("]\n", self->file);
 }
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/base/redact.h"
 #include "core/base/text.h"
 #include "tui/draw/style.h"
 
@@ -93,7 +94,17 @@ int cells_put_text(struct cells *self, struct rect clip, int row, int col, enum 
                    const char *text) {
     const int first = col;
     struct cell *base = NULL;
+    struct redaction secrets = redaction_begin(text, strlen(text));
+    struct byte_range secret;
+    bool has_secret = redaction_next(&secrets, &secret);
     while (*text != '\0') {
+        if (has_secret && text >= secret.begin) {
+            for (; text < secret.end; text++)
+                base = put(self, clip, row, col++, '*', style);
+            has_secret = redaction_next(&secrets, &secret);
+            continue;
+        }
+
         if (*text >= ' ' && *text <= '~') { /* common case */
             base = put(self, clip, row, col++, (uint32_t)*text++, style);
             continue;

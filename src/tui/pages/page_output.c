@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "core/base/node.h"
+#include "core/base/redact.h"
 #include "core/base/text.h"
 #include "core/trace/event.h"
 #include "core/trace/subject.h"
-#include "runtime/program/redact.h"
 #include "runtime/session/engine.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/style.h"

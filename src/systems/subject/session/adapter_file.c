@@ -18,12 +18,11 @@
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 #include "core/trace/node_names.h"
-#include "logs/read/secrets.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/print.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/process.h"
-#include "runtime/program/redact.h"
+#include "runtime/session/known_secrets.h"
 #include "runtime/session/programs.h"
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
@@ -509,7 +508,7 @@ static enum err load_script(struct adapter_file *file, struct err_info *info) {
 static enum err register_secrets(const struct adapter_file *file, struct err_info *info) {
     const char *at = file->metadata;
     for (const char *secret; (secret = adapter_file_next_value(&at, "secret")) != NULL;) {
-        if (!redact_register(secret, secrets_ends_in_label))
+        if (!known_secrets_add(secret))
             return err_describe(info, ERR_USAGE, "--config: too many passwords and keys to redact");
     }
 

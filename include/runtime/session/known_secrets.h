@@ -1,0 +1,16 @@
+/* Collects the values that core/base/redact.h hides wherever they appear.  The functions return
+ * false if there are too many.  Only one thread may call them. */
+#pragma once
+
+enum { KNOWN_SECRETS_LIST_BYTES = 32768 };
+
+/* Adds a value, such as a password from a configuration file, with its usual encodings. */
+bool known_secrets_add(const char *value);
+/* Adds the secrets on a command line, which ends with NULL. */
+bool known_secrets_add_arguments(char *const *arguments);
+/* Adds the values of the variables that have a secret's name, and the secrets within the others. */
+bool known_secrets_add_environment(void);
+
+/* Returns what has been added, one value per line, except for the environment.  A child process
+ * passes that to known_secrets_add(), and reads the environment itself. */
+const char *known_secrets_list(void);

@@ -1,0 +1,623 @@
+/* Finds secrets in unparsed text.  A leak is worse than a hidden word, so a value stays visible
+ * only for a reason: it is a fencing token, a placeholder, or the next word of a sentence. */
+#include "core/base/secret_forms.h"
+
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+#include "core/base/macros.h"
+#include "core/base/text.h"
+
+static constexpr struct byte_range NO_SECRET = {};
+
+/* These ignore the locale. */
+static bool is_upper(char c) {
+    return c >= 'A' && c <= 'Z';
+}
+
+static bool is_lower(char c) {
+    return c >= 'a' && c <= 'z';
+}
+
+static bool is_letter(char c) {
+    return is_upper(c) || is_lower(c);
+}
+
+static bool is_digit(char c) {
+    return c >= '0' && c <= '9';
+}
+
+static size_t length_of(struct byte_range text) {
+    return (size_t)(text.end - text.begin);
+}
+
+static bool starts_with(struct byte_range text, const char *prefix) {
+    return length_of(text) >= strlen(prefix) && memcmp(text.begin, prefix, strlen(prefix)) == 0;
+}
+
+static bool contains(struct byte_range text, const char *part) {
+    return text_find(text.begin, length_of(text), part) >= 0;
+}
+
+/* `words` are in lower case, with a space before and after each. */
+static bool is_one_of(struct byte_range word, const char *words) {
+    char wanted[24] = " ";
+    if (length_of(word) > sizeof wanted - 3)
+        return false;
+
+    char *out = wanted + 1;
+    for (const char *at = word.begin; at < word.end; at++)
+        *out++ = is_upper(*at) ? (char)(*at - 'A' + 'a') : *at;
+    *out = ' ';
+    return strstr(words, wanted) != NULL;
+}
+
+/* ---- names ---- */
+
+enum name_kind {
+    NAME_PUBLIC,
+    NAME_SECRET,
+    NAME_PASSWORD,
+    NAME_TOKEN,
+    NAME_DIRECTIVE,
+    NAME_LOGIN,
+    NAME_AUTH,
+    NAME_HEADER,
+};
+
+static const struct {
+    const char *word;
+    size_t length;
+    enum name_kind kind;
+} names[] = {
+#define X(word, kind) { word, sizeof(word) - 1, NAME_##kind },
+#include "core/base/secret_names.inc"
+#undef X
+};
+
+static bool ends_in_word(struct byte_range text, const char *word, size_t length) {
+    for (const char *at = text.end; length > 0 && at > text.begin;) {
+        const char c = *--at;
+        const bool is_joint = (c == '-' || c == '_' || c == ' ') && is_letter(at[1]);
+        if (!is_joint && (is_upper(c) ? c - 'A' + 'a' : c) != word[--length])
+            return false;
+    }
+
+    return length == 0;
+}
+
+static enum name_kind kind_at_end(struct byte_range text) {
+    for (size_t i = 0; text.end > text.begin && is_letter(text.end[-1]) && i < COUNT_OF(names);
+         i++) {
+        if (ends_in_word(text, names[i].word, names[i].length))
+            return names[i].kind;
+    }
+
+    return NAME_PUBLIC;
+}
+
+bool secret_forms_ends_in_name(struct byte_range text) {
+    return kind_at_end(text) != NAME_PUBLIC;
+}
+
+/* Returns the whole name that `text` ends in, with the dashes of an option. */
+static struct byte_range last_name(struct byte_range text) {
+    constexpr ptrdiff_t NAME_BYTES_MAX = 100;
+    const char *at = text.end;
+    while (
+        at > text.begin && text.end - at < NAME_BYTES_MAX &&
+        (is_letter(at[-1]) || is_digit(at[-1]) || at[-1] == '-' || at[-1] == '_' || at[-1] == '.'))
+        at--;
+    return (struct byte_range){ at, text.end };
+}
+
+/* ---- escaped characters.  `rest` is the text that is still to be read. ---- */
+
+/* One character, at any depth of escaping.  Its value is NUL at the end of a line. */
+struct character {
+    char value;
+    size_t backslashes; /* before it */
+    const char *end;
+};
+
+static struct character peek(struct byte_range rest) {
+    if (starts_with(rest, "'\\''")) /* a quote within the quotes of a shell */
+        return (struct character){ '\'', 1, rest.begin + strlen("'\\''") };
+
+    struct character next = { .end = rest.begin };
+    for (; next.end < rest.end && *next.end == '\\'; next.end++)
+        next.backslashes++;
+
+    rest.begin = next.end;
+    uint64_t code;
+    if (next.backslashes > 0 && length_of(rest) >= strlen("u00XX") && starts_with(rest, "u00") &&
+        text_parse_uint((char[]){ '0', 'x', rest.begin[3], rest.begin[4] }, 4, &code)) {
+        next.value = (char)code;
+        next.end += strlen("u00XX");
+    } else if (next.end < rest.end) {
+        next.value = *next.end++;
+    }
+
+    if (next.value == '\n' || next.value == '\r')
+        next.value = '\0';
+    return next;
+}
+
+static bool is_end_or(struct byte_range rest, const char *characters) {
+    return strchr(characters, peek(rest).value) != NULL;
+}
+
+static bool consume(struct byte_range *rest, const char *characters) {
+    const struct character next = peek(*rest);
+    if (next.value == '\0' || strchr(characters, next.value) == NULL)
+        return false;
+
+    rest->begin = next.end;
+    return true;
+}
+
+static bool consume_all(struct byte_range *rest, const char *characters) {
+    const char *start = rest->begin;
+    while (consume(rest, characters))
+        continue;
+    return rest->begin > start;
+}
+
+/* Skips blanks and the colours of a terminal.  Returns true if there was a blank. */
+static bool consume_blanks(struct byte_range *rest) {
+    bool has_blank = consume_all(rest, " \t");
+    while (consume(rest, "\033")) {
+        (void)consume_all(rest, "[0123456789;");
+        (void)consume(rest, "m");
+        has_blank |= consume_all(rest, " \t");
+    }
+
+    return has_blank;
+}
+
+/* Returns true if an enclosing quoted string ends here. */
+static bool ends_string(struct byte_range rest) {
+    if (consume_all(&rest, "'`")) {
+        (void)consume_all(&rest, ")]}.,;:");
+        return is_end_or(rest, " \t\"`");
+    }
+    if (!consume_all(&rest, "\""))
+        return false;
+
+    (void)consume_all(&rest, "}])");
+    return consume(&rest, ",") ? is_end_or(rest, "\" {") : is_end_or(rest, " \t\"'`");
+}
+
+/* Returns the text up to a blank, one of `stops`, or the end of the enclosing string. */
+static struct byte_range first_word(struct byte_range rest, const char *stops) {
+    const char *begin = rest.begin;
+    while (!is_end_or(rest, " \t\033") && !is_end_or(rest, stops) && !ends_string(rest)) {
+        if (!consume_all(&rest, "\"") && !consume_all(&rest, "'`"))
+            rest.begin = peek(rest).end;
+    }
+
+    return (struct byte_range){ begin, rest.begin };
+}
+
+/* Counts the quotes that are escaped as often as the opening one, and consumes them. */
+static size_t consume_quotes_like(struct byte_range *rest, struct character opening) {
+    /* One backslash in the value itself is escaped to this many. */
+    const size_t per_backslash = 2 * (opening.backslashes + 1);
+
+    for (size_t count = 0;; count++) {
+        const struct character next = peek(*rest);
+        if (next.value != opening.value || next.backslashes % per_backslash != opening.backslashes)
+            return count;
+        rest->begin = next.end;
+    }
+}
+
+/* Returns what is between the quote that `rest` begins with and its partner, or the line's end. */
+static struct byte_range first_quoted(struct byte_range rest) {
+    const struct character opening = peek(rest);
+
+    /* In a CSV cell, all quotes are doubled. */
+    const bool is_doubled =
+        starts_with(rest, "\"\"") && (starts_with(rest, "\"\"\"") || !ends_string(rest));
+    const size_t width = is_doubled ? 2 : 1;
+    const char *begin = opening.end + is_doubled;
+
+    for (rest.begin = begin; peek(rest).value != '\0';) {
+        const char *end = rest.begin;
+        const struct character next = peek(rest);
+
+        /* Two quotes in a row stand for one within the value. */
+        const size_t quotes = consume_quotes_like(&rest, opening);
+        if (quotes / width % 2 == 1)
+            return (struct byte_range){ begin, end + (next.backslashes - opening.backslashes) };
+        if (quotes == 0)
+            rest.begin = next.end;
+    }
+
+    return (struct byte_range){ begin, rest.begin };
+}
+
+static bool starts_with_quote(struct byte_range rest) {
+    return consume(&rest, "\"'");
+}
+
+/* Returns the quoted string, or the word without a final separator. */
+static struct byte_range first_value(struct byte_range rest, const char *stops) {
+    if (starts_with_quote(rest))
+        return first_quoted(rest);
+
+    struct byte_range word = first_word(rest, stops);
+    if (word.end > word.begin && (word.end[-1] == ',' || word.end[-1] == ';'))
+        word.end--;
+    return word;
+}
+
+/* ---- values that are no secrets ---- */
+
+/* As in `42`, `42.`, `42)`, `4.2` or `42&k=v`; also the name of a node, in a token ring. */
+static bool is_fencing_token(struct byte_range value) {
+    constexpr size_t DIGITS_MAX = 20;
+    if (length_of(value) == 1 && is_upper(*value.begin))
+        return true;
+
+    const char *begin = value.begin;
+    (void)consume(&value, "-");
+    (void)consume_all(&value, "0123456789");
+    const size_t digits = (size_t)(value.begin - begin);
+    (void)consume_all(&value, "0123456789.:");
+    return digits > 0 && digits <= DIGITS_MAX && is_end_or(value, "\"',;&)]}");
+}
+
+/* A reference to a variable, or a regular expression, must survive in a command to be repeated. */
+static bool is_placeholder(struct byte_range value) {
+    if (value.begin == value.end || is_one_of(value, " true false null "))
+        return true;
+    if (*value.begin == '$')
+        return starts_with(value, "${") || starts_with(value, "$(") ||
+               (length_of(value) > 1 && is_upper(value.begin[1]) &&
+                secret_forms_ends_in_name(value));
+    if (*value.begin == '<')
+        return value.end[-1] == '>';
+
+    return contains(value, "(?<") || contains(value, "(?P<") || contains(value, "[0-9]") ||
+           contains(value, "\\d+") || contains(value, "\\w+") || contains(value, "\\S+") ||
+           starts_with(value, ".*") || starts_with(value, ".+");
+}
+
+/* Returns true for punctuation, an option, or a word that continues a message about a login. */
+static bool is_prose(struct byte_range word) {
+    static const char words[] =
+        " a access an and are as at authentication before but by called can cannot command context "
+        "denied does empty eof error expired fail failed fails failure flag for from has header if "
+        "in incorrect invalid is it may missing must nil no none not ok on option or permission "
+        "refused rejected required set should text that the timeout to token unknown unset was "
+        "when will "
+        "with without wrong yes ";
+    while (word.end > word.begin && strchr(".,:;)!|{[>", word.end[-1]) != NULL)
+        word.end--;
+    return word.begin == word.end || starts_with(word, "--") || is_one_of(word, words);
+}
+
+/* Returns true if `word`, a plain word or number, has another word after it in `text`. */
+static bool begins_sentence(struct byte_range word, struct byte_range text) {
+    const char *at = word.begin;
+    while (at < word.end && is_digit(*at))
+        at++;
+    if (at == word.begin) {
+        at += is_upper(*at);
+        while (at < word.end && is_lower(*at))
+            at++;
+    }
+
+    at += at < word.end && *at == ':';
+    at += at < text.end && *at == ',';
+    return at >= word.end && text.end - at > 1 && *at == ' ' && at[1] != ' ';
+}
+
+/* Returns true if `word` is long enough, and mixes letters with digits or inner capitals. */
+static bool looks_generated(struct byte_range word, size_t bytes_min) {
+    bool has_lower = false, has_upper = false, has_digit = false;
+    for (const char *at = word.begin; at < word.end; at++) {
+        has_lower |= is_lower(*at);
+        has_upper |= is_upper(*at) && at > word.begin;
+        has_digit |= is_digit(*at);
+    }
+
+    return length_of(word) >= bytes_min && has_lower + has_upper + has_digit >= 2 &&
+           !is_prose(word) && !contains(word, "=");
+}
+
+/* ---- the value of a name ---- */
+
+enum { PASSWORD_BYTES_MIN = 5, KEY_BYTES_MIN = 16 }; /* where only a blank precedes the value */
+
+/* What is between a name and its value. */
+struct separator {
+    bool is_key_quoted, has_equals, has_colon, has_blank;
+};
+
+static struct separator consume_separator(struct byte_range *rest) {
+    struct separator found = {};
+    (void)consume_all(rest, "0123456789"); /* PASSWORD2 */
+    found.is_key_quoted = consume_all(rest, "\"'");
+    found.has_blank = consume_blanks(rest);
+    found.has_equals = consume(rest, "=");
+    found.has_colon = !found.has_equals && consume(rest, ":");
+    if (found.has_equals)
+        (void)consume(rest, ">");
+
+    /* In a list of arguments, a comma takes the place of a blank. */
+    if (found.has_equals || found.has_colon)
+        found.has_blank = consume_blanks(rest);
+    else if (found.is_key_quoted && consume(rest, ","))
+        found.has_blank = consume_blanks(rest) || starts_with_quote(*rest);
+    return found;
+}
+
+/* `rest` begins with the value of an HTTP header, or with its quote. */
+static struct byte_range find_in_header(struct byte_range rest) {
+    if (starts_with_quote(rest))
+        rest = first_quoted(rest);
+
+    struct byte_range word = first_value(rest, "");
+    if (is_one_of(word, " apikey basic bearer digest negotiate token ")) {
+        rest.begin = word.end;
+        (void)consume_blanks(&rest);
+        word = first_value(rest, "");
+    }
+
+    return is_prose(word) ? NO_SECRET : word;
+}
+
+/* Of two arguments, the first is a user's name.  Both are hidden, since the second may be prose. */
+static struct byte_range with_second_argument(struct byte_range first, struct byte_range text) {
+    struct byte_range rest = { first.end, text.end };
+    const bool is_quoted = consume_all(&rest, "\"'");
+    if (is_quoted)
+        (void)consume(&rest, ",");
+    if ((!consume_blanks(&rest) && !is_quoted) || is_quoted != starts_with_quote(rest))
+        return first;
+
+    const struct byte_range second = first_value(rest, "");
+    const bool is_other = is_prose(second) || secret_forms_ends_in_name(second) ||
+                          second.end[-1] == ':' || (!is_quoted && contains(second, "="));
+    return is_other ? first : (struct byte_range){ first.begin, second.end };
+}
+
+/* `rest` follows the name and a blank. */
+static struct byte_range find_argument(struct byte_range name, enum name_kind kind,
+                                       struct separator separator, struct byte_range rest) {
+    const bool is_quoted = starts_with_quote(rest);
+    const bool is_keyword = kind == NAME_DIRECTIVE || kind == NAME_LOGIN;
+    struct byte_range value = first_value(rest, "");
+    if (separator.is_key_quoted && !is_quoted)
+        return NO_SECRET;
+
+    if (is_keyword || (*name.begin == '-' && kind != NAME_AUTH)) {
+        if (!is_quoted && is_prose(value))
+            return NO_SECRET;
+        return kind == NAME_LOGIN ? with_second_argument(value, rest) : value;
+    }
+
+    if (separator.is_key_quoted || is_one_of(name, " pass "))
+        return NO_SECRET;
+    if (is_quoted)
+        return kind == NAME_PASSWORD ? value : NO_SECRET;
+    if (is_one_of(value, " is ")) {
+        rest.begin = value.end;
+        (void)consume_blanks(&rest);
+        value = first_value(rest, "");
+    }
+
+    const bool is_password = kind == NAME_PASSWORD || kind == NAME_AUTH;
+    return looks_generated(value, is_password ? PASSWORD_BYTES_MIN : KEY_BYTES_MIN) ? value
+                                                                                    : NO_SECRET;
+}
+
+/* `rest` follows the name and its `=` or `:`. */
+static struct byte_range find_assigned(struct byte_range name, enum name_kind kind,
+                                       struct separator separator, struct byte_range rest) {
+    const bool is_quoted = starts_with_quote(rest);
+    if (is_quoted && !separator.is_key_quoted && ends_string(rest) &&
+        peek((struct byte_range){ peek(rest).end, rest.end }).value != ' ')
+        return NO_SECRET; /* the quote closes an enclosing string */
+
+    if (separator.is_key_quoted && consume(&rest, "[")) {
+        const char *end = rest.begin;
+        while (end < rest.end && *end != ']' && *end != '\n')
+            end++;
+        return (struct byte_range){ rest.begin, end };
+    }
+
+    const struct byte_range value = first_value(rest, separator.is_key_quoted ? ",{}" : "");
+    if (kind == NAME_AUTH)
+        return looks_generated(value, KEY_BYTES_MIN) ? value : NO_SECRET;
+    if (separator.has_equals || separator.is_key_quoted || is_quoted)
+        return value;
+
+    /* After a colon may also come the rest of a message, a port, or the name of a passed test. */
+    const bool is_password = kind != NAME_SECRET && kind != NAME_TOKEN;
+    if (!separator.has_blank)
+        return is_password || looks_generated(value, PASSWORD_BYTES_MIN) ? value : NO_SECRET;
+    if (is_prose(value) || (starts_with(name, "PASS") && length_of(name) == strlen("PASS")))
+        return NO_SECRET;
+    return is_password || contains(name, "_") || !begins_sentence(value, rest) ? value : NO_SECRET;
+}
+
+/* Returns the secret after the name, if any, that ends at `at`. */
+static struct byte_range find_after_name(struct byte_range text, const char *at) {
+    enum name_kind kind = kind_at_end((struct byte_range){ text.begin, at });
+    if (kind == NAME_PUBLIC)
+        return NO_SECRET;
+
+    const struct byte_range name = last_name((struct byte_range){ text.begin, at });
+    struct byte_range rest = { at, text.end };
+    const struct separator separator = consume_separator(&rest);
+    const bool is_assigned = separator.has_equals || separator.has_colon;
+    if (!is_assigned && !separator.has_blank)
+        return NO_SECRET;
+
+    if (kind == NAME_HEADER) {
+        const bool is_scheme = is_one_of(name, " bearer ") && !separator.is_key_quoted;
+        return is_assigned || is_scheme ? find_in_header(rest) : NO_SECRET;
+    }
+
+    if (kind == NAME_AUTH && (is_upper(at[-1]) || (separator.is_key_quoted && !is_assigned)))
+        kind = separator.has_colon ? NAME_SECRET : NAME_LOGIN;
+    const struct byte_range value = is_assigned ? find_assigned(name, kind, separator, rest)
+                                                : find_argument(name, kind, separator, rest);
+    return kind == NAME_TOKEN && value.begin != NULL && is_fencing_token(value) ? NO_SECRET : value;
+}
+
+/* ---- addresses and clients ---- */
+
+static bool consume_scheme_end(struct byte_range *rest) {
+    struct byte_range after = *rest;
+    if (!consume(&after, ":") || !consume(&after, "/") || !consume(&after, "/"))
+        return false;
+
+    *rest = after;
+    return true;
+}
+
+/* Returns the password of the URL, if any, whose "://" begins `rest`. */
+static struct byte_range find_in_url(struct byte_range rest) {
+    if (!consume_scheme_end(&rest))
+        return NO_SECRET;
+
+    /* Without a password, the user may be an access token. */
+    const struct byte_range user = first_word(rest, ":/[@");
+    rest.begin = user.end;
+    if (peek(rest).value == '@' && looks_generated(user, KEY_BYTES_MIN))
+        return user;
+
+    rest.begin = first_word(rest, ":/[").end;
+    if (!consume(&rest, ":"))
+        return NO_SECRET;
+
+    /* A number before a path, or before the next host of a list, is a port. */
+    struct byte_range password = { rest.begin, rest.begin };
+    if (consume_all(&rest, "0123456789") && is_end_or(rest, "/,"))
+        return NO_SECRET;
+
+    /* An `@` in a password is often not escaped, so use the last one. */
+    do {
+        rest.begin = first_word(rest, ":@").end;
+        if (peek(rest).value == '@')
+            password.end = rest.begin;
+    } while (!consume_scheme_end(&rest) && consume(&rest, ":@"));
+
+    return password;
+}
+
+/* Returns the part of its line that precedes `at`, or the end of a long one. */
+static struct byte_range line_before(struct byte_range text, const char *at) {
+    constexpr ptrdiff_t BYTES_MAX = 256;
+    const char *begin = at;
+    while (begin > text.begin && begin[-1] != '\n' && at - begin < BYTES_MAX)
+        begin--;
+    return (struct byte_range){ begin, at };
+}
+
+static struct byte_range after_colon(struct byte_range login) {
+    const char *colon = memchr(login.begin, ':', length_of(login));
+    return colon != NULL ? (struct byte_range){ colon + 1, login.end } : NO_SECRET;
+}
+
+/* Go's drivers write user:password@tcp(host). */
+static struct byte_range find_in_data_source(struct byte_range text, const char *at) {
+    if (!starts_with((struct byte_range){ at, text.end }, "@tcp("))
+        return NO_SECRET;
+
+    const struct byte_range line = line_before(text, at);
+    const char *begin = at;
+    while (begin > line.begin && strchr(" \t\"'", begin[-1]) == NULL)
+        begin--;
+    return after_colon((struct byte_range){ begin, at });
+}
+
+/* Returns the password in the option of a client, if any, that follows the blank at `at`. */
+static struct byte_range find_in_client_option(struct byte_range text, const char *at) {
+    static const struct {
+        const char *client, *option;
+        bool has_user; /* USER:PASSWORD */
+    } options[] = {
+        { "redis-", " -a ", false },     { "valkey-", " -a ", false },
+        { "mysql", " -p", false },       { "mariadb", " -p", false },
+        { "mongosh", " -p ", false },    { "curl", " -u ", true },
+        { "curl", " --user ", true },    { "etcdctl", " --user ", true },
+        { "etcdctl", " --user=", true },
+    };
+
+    for (size_t i = 0; i < COUNT_OF(options); i++) {
+        struct byte_range rest = { at, text.end };
+        if (!starts_with(rest, options[i].option) ||
+            !contains(line_before(text, at), options[i].client))
+            continue;
+
+        rest.begin += strlen(options[i].option);
+        return options[i].has_user ? after_colon(first_value(rest, "")) : first_value(rest, "");
+    }
+
+    return NO_SECRET;
+}
+
+/* ---- searching ---- */
+
+typedef char byte_vector __attribute__((vector_size(16)));
+enum { STEP = sizeof(byte_vector), LETTERS = 3 };
+
+static byte_vector vector_at(const char *at) {
+    byte_vector bytes;
+    memcpy(&bytes, at, sizeof bytes);
+    return bytes;
+}
+
+/* Marks each of the STEP bytes from `at` where a form may begin, or the last LETTERS of a name.
+ * Reads LETTERS more.  All text is searched, and this passes over nearly all of it. */
+static byte_vector mark_candidates(const char *at) {
+    enum { LOWER = 'a' - 'A' };
+    const byte_vector first = vector_at(at), second = vector_at(at + 1);
+    const byte_vector a = first | LOWER, b = second | LOWER, c = vector_at(at + 2) | LOWER,
+                      next = vector_at(at + 3) | LOWER;
+    byte_vector fits = (a == ' ') & (b == 'b') & (c == 'y'); /* IDENTIFIED BY */
+#define X(word, kind)                                                                              \
+    if (NAME_##kind != NAME_PUBLIC)                                                                \
+        fits |= (a == (word)[sizeof(word) - 4]) & (b == (word)[sizeof(word) - 3]) &                \
+                (c == (word)[sizeof(word) - 2]);
+#include "core/base/secret_names.inc"
+#undef X
+    return (fits & ((next < 'a') | (next > 'z'))) | ((first == '@') & (second == 't')) |
+           ((first == ':') & ((second == '/') | (second == '\\'))) |
+           ((first == ' ') & (second == '-'));
+}
+
+static struct byte_range find_at(struct byte_range text, const char *at) {
+    if (*at == ':')
+        return find_in_url((struct byte_range){ at, text.end });
+    if (*at == '@')
+        return find_in_data_source(text, at);
+    if (*at == ' ' && at[1] == '-')
+        return find_in_client_option(text, at);
+    return find_after_name(text, at + LETTERS);
+}
+
+struct byte_range secret_forms_find(struct byte_range text, const char *from) {
+    for (size_t done = 0, length = (size_t)(text.end - from); done < length; done += STEP) {
+        char padded[STEP + LETTERS] = {};
+        const char *at = from + done;
+        const byte_vector marks = mark_candidates(
+            length - done >= sizeof padded ? at : memcpy(padded, at, length - done));
+
+        uint64_t halves[2];
+        memcpy(halves, &marks, sizeof halves);
+        for (int i = 0; (halves[0] | halves[1]) != 0 && i < STEP; i++) {
+            const struct byte_range found = marks[i] != 0 ? find_at(text, at + i) : NO_SECRET;
+            if (found.begin != NULL && !is_placeholder(found))
+                return found;
+        }
+    }
+
+    return NO_SECRET;
+}

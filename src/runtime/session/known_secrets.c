@@ -1,0 +1,258 @@
+/* Decides which values are secrets, and where each is hidden. */
+#include "runtime/session/known_secrets.h"
+
+#include <ctype.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "core/base/redact.h"
+#include "core/base/secret_forms.h"
+#include "core/base/text.h"
+#include "runtime/io/builtin.h"
+#include "runtime/threads/memory.h"
+
+#ifndef __linux__
+extern char **environ;
+#endif
+
+enum {
+    TINY_BYTES = 3,           /* up to this length, a value often occurs by chance */
+    WORD_BYTES = 10,          /* up to this length, it may be part of a word or number */
+    PHRASE_BYTES = 24,        /* up to this length, it may be one of our own terms */
+    KEY_BYTES_MIN = 6,        /* for a variable whose name only hints at a secret */
+    PLAIN_KEY_BYTES_MIN = 16, /* the same, if its value may be a name or a quantity */
+    ENCODED_BYTES = 512,      /* longer values are not put into URLs */
+};
+
+static char list[KNOWN_SECRETS_LIST_BYTES];
+
+/* The filter borrows its values. */
+static char pool[256 << 10];
+static size_t pool_bytes;
+
+static size_t length_of(struct byte_range text) {
+    return (size_t)(text.end - text.begin);
+}
+
+static struct byte_range range_of(const char *string) {
+    return (struct byte_range){ string, string + strlen(string) };
+}
+
+/* ---- one value ---- */
+
+/* Stars in place of each `redis` or `leader` would break commands and stored files, and would give
+ * that password away just as well. */
+static bool is_in_manual(struct byte_range value) {
+    for (const struct builtin *page = manual_pages; page->name != NULL; page++) {
+        const char *end = page->contents + page->length;
+        for (const char *at = page->contents;
+             (at = memmem(at, (size_t)(end - at), value.begin, length_of(value))) != NULL; at++) {
+            if ((at == page->contents || !isalnum((unsigned char)at[-1])) &&
+                !isalnum((unsigned char)at[length_of(value)]))
+                return true;
+        }
+    }
+
+    return false;
+}
+
+static enum redact_scope scope_of(struct byte_range value) {
+    const size_t length = length_of(value);
+    size_t letters = 0, digits = 0;
+    for (const char *at = value.begin; at < value.end; at++) {
+        letters += isalpha((unsigned char)*at) != 0;
+        digits += isdigit((unsigned char)*at) != 0;
+    }
+
+    if (length <= TINY_BYTES || (length <= PHRASE_BYTES && is_in_manual(value)))
+        return REDACT_AS_PASSWORD;
+    return length <= WORD_BYTES && (letters == length || digits == length) ? REDACT_AS_WORD
+                                                                           : REDACT_ANYWHERE;
+}
+
+static bool add_copy(struct byte_range value, enum redact_scope scope) {
+    if (length_of(value) > sizeof pool - pool_bytes)
+        return false;
+
+    const char *copy = memcpy(pool + pool_bytes, value.begin, length_of(value));
+    pool_bytes += length_of(value);
+    return redact_add_value((struct byte_range){ copy, pool + pool_bytes }, scope);
+}
+
+/* Adds `value` as it is, and as it stands in a URL, a JSON string, and the quotes of a shell. */
+static bool add_encodings(struct byte_range value) {
+    struct text encoded[] = { text_local(3 * ENCODED_BYTES + 1), text_local(2 * ENCODED_BYTES + 1),
+                              text_local(4 * ENCODED_BYTES + 1) };
+    struct text *in_url = &encoded[0], *in_json = &encoded[1], *in_shell = &encoded[2];
+    for (const char *at = value.begin; at < value.end && length_of(value) <= ENCODED_BYTES; at++) {
+        if (isalnum((unsigned char)*at) || strchr("-._~", *at) != NULL)
+            text_append_char(in_url, *at);
+        else
+            text_appendf(in_url, "%%%02X", (unsigned)(unsigned char)*at);
+
+        text_append(in_json, *at == '"' || *at == '\\' ? "\\" : "");
+        text_append_char(in_json, *at);
+        text_append(in_shell, *at == '\'' ? "'\\'" : "");
+        text_append_char(in_shell, *at);
+    }
+
+    const enum redact_scope scope = scope_of(value);
+    bool fits = add_copy(value, scope);
+    for (const struct text *text = encoded; text <= in_shell; text++)
+        fits &= text->length <= length_of(value) || add_copy(range_of(text->data), scope);
+    return fits;
+}
+
+static bool add_to_list(struct byte_range line) {
+    for (const char *at = list; *at != '\0'; at += strcspn(at, "\n") + 1) {
+        if (strcspn(at, "\n") == length_of(line) && memcmp(at, line.begin, length_of(line)) == 0)
+            return true;
+    }
+
+    const size_t used = strlen(list);
+    return text_format_exact(list + used, sizeof list - used, "%.*s\n", (int)length_of(line),
+                             line.begin) &&
+           add_encodings(line);
+}
+
+/* Programs' output is searched line by line, so each line of a key is a value. */
+static bool add_lines(struct byte_range value, bool is_inherited) {
+    bool fits = true;
+    for (const char *at = value.begin; at < value.end;) {
+        size_t length;
+        struct byte_range line = { .begin = text_next_line(&at, value.end, &length) };
+        for (line.end = line.begin + length; line.begin < line.end && *line.begin == ' ';)
+            line.begin++;
+        if (line.begin < line.end)
+            fits &= is_inherited ? add_encodings(line) : add_to_list(line);
+    }
+
+    return fits;
+}
+
+bool known_secrets_add(const char *value) {
+    return add_lines(range_of(value), false);
+}
+
+const char *known_secrets_list(void) {
+    return list;
+}
+
+/* ---- command lines and variables ---- */
+
+/* Names such as GOOGLE_APPLICATION_CREDENTIALS and PWD hold paths, which messages must show. */
+static bool add_unless_path(struct byte_range value, bool is_inherited) {
+    char path[PATH_MAX];
+    const bool is_path =
+        memchr(value.begin, '/', length_of(value)) != NULL &&
+        text_format_exact(path, sizeof path, "%.*s", (int)length_of(value), value.begin) &&
+        access(path, F_OK) == 0;
+    return is_path || add_lines(value, is_inherited);
+}
+
+/* A program prints the password of a URL without its escapes. */
+static bool add_unescaped(struct byte_range value, bool is_inherited) {
+    struct text plain = text_local(ENCODED_BYTES);
+    for (const char *at = value.begin; at < value.end; at++) {
+        uint64_t code;
+        const bool is_escape = *at == '%' && value.end - at > 2 &&
+                               text_parse_uint((char[]){ '0', 'x', at[1], at[2] }, 4, &code);
+        text_append_char(&plain, is_escape ? (char)code : *at);
+        at += is_escape ? 2 : 0;
+    }
+
+    return plain.truncated || plain.length == length_of(value) ||
+           add_lines(range_of(plain.data), is_inherited);
+}
+
+static bool add_forms(const char *string, bool is_inherited) {
+    const struct byte_range text = range_of(string);
+    bool fits = true;
+    for (struct byte_range found = secret_forms_find(text, string); found.begin != NULL;
+         found = secret_forms_find(text, found.end + (*found.end == '@'))) {
+        fits &= add_unless_path(found, is_inherited) && add_unescaped(found, is_inherited);
+
+        /* In `password=x&user=y`, the form cannot tell where the password ends. */
+        const char *separator = found.begin + strcspn(found.begin, "&;,");
+        if (separator < found.end)
+            fits &= add_lines((struct byte_range){ found.begin, separator }, is_inherited);
+    }
+
+    return fits;
+}
+
+/* Returns true if a variable is a secret by its name. */
+static bool is_secret_variable(struct byte_range name, struct byte_range value) {
+    const bool is_number = value.begin + strspn(value.begin, "0123456789") >= value.end;
+    const bool is_token = length_of(name) >= strlen("TOKEN") &&
+                          text_find(name.end - strlen("TOKEN"), strlen("TOKEN"), "token") == 0;
+    if (secret_forms_ends_in_name(name))
+        return !(is_token && is_number);
+
+    /* STRIPE_KEY and DB_PASSWORD_2, but not LOCK_KEY=jobs or TOKEN_TTL=500ms */
+    bool hints = length_of(name) > strlen("_KEY") && text_starts_with(name.end - 4, "_KEY");
+    for (const char *at = name.begin; at < name.end; at++)
+        hints |= !isalpha((unsigned char)*at) &&
+                 secret_forms_ends_in_name((struct byte_range){ name.begin, at });
+
+    const bool is_plain =
+        isdigit((unsigned char)*value.begin) ||
+        value.begin + strspn(value.begin, "abcdefghijklmnopqrstuvwxyz:._-") >= value.end;
+    return hints && length_of(value) >= (is_plain ? PLAIN_KEY_BYTES_MIN : KEY_BYTES_MIN);
+}
+
+/* `word` is part of a string, and may be NAME=VALUE. */
+static bool add_variable(struct byte_range word, bool is_inherited) {
+    const struct byte_range name = { word.begin, word.begin + strcspn(word.begin, "= -") };
+    if (*name.end != '=')
+        return true;
+
+    const struct byte_range value = { name.end + 1, word.end };
+    return !is_secret_variable(name, value) || add_unless_path(value, is_inherited);
+}
+
+bool known_secrets_add_environment(void) {
+    bool fits = true;
+    for (char *const *variable = environ; *variable != NULL; variable++)
+        fits &= add_variable(range_of(*variable), true) &&
+                add_forms(*variable + strcspn(*variable, "="), true);
+    return fits;
+}
+
+/* Adds the plain assignments of a shell command.  add_forms() finds those with quotes. */
+static bool add_assignments(const char *command) {
+    bool fits = true;
+    for (const char *at = command; *at != '\0'; at += strspn(at, " ;")) {
+        const struct byte_range word = { at, at + strcspn(at, " ;") };
+        if (at + strcspn(at, " ;$`'\"\\(") == word.end)
+            fits &= add_variable(word, false);
+        at = word.end;
+    }
+
+    return fits;
+}
+
+bool known_secrets_add_arguments(char *const *arguments) {
+    size_t bytes = 1;
+    for (char *const *word = arguments; *word != NULL; word++)
+        bytes += 4 * strlen(*word) + strlen(" ''");
+
+    bool fits = true, follows_option = false;
+    char *buffer = xmalloc(bytes);
+    struct text line = text_init(buffer, bytes);
+    for (char *const *word = arguments; *word != NULL; word++) {
+        /* After `env`, a value may have blanks.  After --app or `sh -c`, it ends at the first. */
+        fits &= follows_option ? add_assignments(*word) : add_variable(range_of(*word), false);
+        fits &= add_forms(*word, false);
+        follows_option = (*word)[0] == '-' && !text_equal(*word, "--");
+
+        text_append_char(&line, ' ');
+        text_append_posix_quoted(&line, *word);
+    }
+
+    fits &= add_forms(line.data, false); /* the value of an option is the next word */
+    free(buffer);
+    return fits;
+}
