@@ -39,12 +39,13 @@ static void append_common_stores(struct text *out) {
                      "its own election, omit --store");
 }
 
-/* Returns the built-in adapter with this name or alias, or NULL. */
+/* Returns the built-in adapter with this name or alias, or NULL.  An alias is only another spelling
+ * of the same product. */
 static const struct builtin *find_builtin(const char *word) {
     static const char *const aliases[][2] = {
-        { "postgresql", "postgres" }, { "pg", "postgres" },        { "mysql", "mariadb" },
-        { "memcache", "memcached" },  { "k8s", "kubernetes" },     { "zk", "zookeeper" },
-        { "mongo", "mongodb" },       { "redis-server", "redis" },
+        { "postgresql", "postgres" }, { "pg", "postgres" },  { "memcache", "memcached" },
+        { "k8s", "kubernetes" },      { "zk", "zookeeper" }, { "mongo", "mongodb" },
+        { "redis-server", "redis" },
     };
     for (size_t i = 0; i < COUNT_OF(aliases); i++)
         word = text_equal(word, aliases[i][0]) ? aliases[i][1] : word;
