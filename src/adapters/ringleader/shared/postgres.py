@@ -256,7 +256,7 @@ class PostgresBase(System):
 
     def _url(self, hosts: str) -> str:
         password = self.password and f":{quote(self.password, safe='')}"
-        return f"postgresql://{self.superuser}{password}@{hosts}/postgres"
+        return f"postgresql://{quote(self.superuser, safe='')}{password}@{hosts}/postgres"
 
     def variables(self) -> Mapping[str, str]:
         port = self.entry_port(PORT)

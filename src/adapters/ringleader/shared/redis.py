@@ -168,9 +168,18 @@ class RedisBase(System):
             return f"Valkey {info['valkey_version']}"
         return f"Redis {info['redis_version']}"
 
+    def _default_password(self) -> str:
+        """Returns the default user's password, unless it is hashed. Its ACL overrides requirepass."""
+        users = (line.words for line in self.user_config if line.name == "user")
+        rules = next((words[1:] for words in users if words[0] == "default"), None)
+        if rules is None:
+            return value_of(self.user_config, "requirepass")
+        return next((rule[1:] for rule in reversed(rules) if rule.startswith(">")), "")
+
     def variables(self) -> Mapping[str, str]:
-        password = value_of(self.user_config, "requirepass")
-        login = f":{quote(password, safe='')}@" if password else ""
+        password = self._default_password()
+        # redis-cli sends an empty user name as it is, and the server rejects that.
+        login = f"default:{quote(password, safe='')}@" if password else ""
         port = self.entry_port(PORT)
         values = {
             "URL": f"redis://{login}{{host}}:{port}",
