@@ -82,6 +82,21 @@ class Configuration(unittest.TestCase):
     def test_a_secret_on_the_command_line_is_refused(self):
         self.assertRaises(UsageError, configured, "redis", "--requirepass", "x")
 
+    def test_the_url_of_redis_names_the_default_user_and_escapes_its_password(self):
+        files = (
+            'requirepass "a b@/:%"\nmasterauth x\n',
+            'requirepass old\nmasterauth x\nuser default on ">a b@/:%" ~* +@all\n',
+        )
+        for name in "redis", "valkey", "redis-cluster", "valkey-cluster":
+            for text in files:
+                variables = configured(name, files={"redis.conf": text}).variables()
+                self.assertEqual(variables["REDIS_URL"], "redis://default:a%20b%40%2F%3A%25@{host}:6379")
+                self.assertEqual(variables["REDIS_PASSWORD"], "a b@/:%")
+
+    def test_only_patroni_with_etcd_apart_has_a_store(self):
+        self.assertEqual(configured("patroni").quorum_kind, "majority")
+        self.assertEqual(configured("patroni", "etcd=apart").quorum_kind, "store")
+
     def test_a_template_is_refused_with_its_line(self):
         with self.assertRaisesRegex(UsageError, "file:2: this is a template"):
             configured("redis", files={"file": "# {{ note }}\nport {{ port }}\n"})

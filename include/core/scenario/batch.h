@@ -36,6 +36,10 @@ struct batch {
  * must not affect nodes or links.  On failure, returns false and fills in *error. */
 bool batch_validate(const struct scenario *scenario, const struct trace_header *header,
                     bool is_read_only, struct statement_error *error);
+/* Likewise checks that a store exists if the batch names it.  For node programs, only their roles
+ * show that. */
+bool batch_check_store(const struct scenario *scenario, const struct state *state,
+                       struct statement_error *error);
 
 /* Starts executing the validated lines[0..count), which are borrowed, at `now_us`.  `context` is a
  * runner without lines that has been given every event of the run. */

@@ -99,6 +99,9 @@ struct selector_context {
 /* Returns the context for the current state, with `leader` as the anchor. */
 struct selector_context selector_context_current(const struct state *state, uint8_t leader);
 
+#define NO_STORE_ROLE "there is no store: no node has the role `store`"
+/* Returns true if the statement uses a store selector, but no node belongs to a store. */
+bool statement_lacks_store(const struct statement *self, const struct state *state);
 /* Returns why a store selector in `selectors` currently matches no node, or NULL. */
 const char *selectors_missing_store_reason(const struct unresolved_args *selectors,
                                            const struct state *state);

@@ -75,6 +75,18 @@ bool batch_validate(const struct scenario *scenario, const struct trace_header *
     return scenario_validate(scenario, header, error, 1) == 0;
 }
 
+bool batch_check_store(const struct scenario *scenario, const struct state *state,
+                       struct statement_error *error) {
+    for (const struct scenario_line *line = scenario->line; line < scenario->line + scenario->count;
+         line++) {
+        error->line = line->line;
+        if (statement_lacks_store(&line->statement, state))
+            return statement_fail(error, line->column, NO_STORE_ROLE);
+    }
+
+    return true;
+}
+
 /* ---- execution ---- */
 
 void batch_start(struct batch *self, const struct scenario_line *lines, int count,

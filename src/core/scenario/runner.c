@@ -534,7 +534,11 @@ static bool submit(struct runner *self, int64_t now_us, struct runner_action *ou
     if (out->command_count == 0) {
         const int64_t end_us = leader_deadline_us(self);
         self->stage = STAGE_LEADER;
-        if (now_us <= end_us && !is_wait_futile(self))
+        /* Once there is a leader, neither a store nor a minority will appear. */
+        const bool is_missing = leader != NODE_NONE && state_is_ready(state) &&
+                                (statement_lacks_store(runner_statement(self), state) ||
+                                 has_empty_minority(self, leader));
+        if (now_us <= end_us && !is_wait_futile(self) && !is_missing)
             return wait_until(end_us + 1, out);
 
         const char *no_store =

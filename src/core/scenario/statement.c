@@ -332,10 +332,16 @@ static struct node_set find_store_leader(const struct state *state) {
     return found != NODE_NONE ? set_of(found) : SET_EMPTY;
 }
 
+bool statement_lacks_store(const struct statement *self, const struct state *state) {
+    return (selectors_in_use(&self->selectors, SELECTORS_STORE) ||
+            selectors_in_use(&self->condition.selectors, SELECTORS_STORE)) &&
+           set_is_empty(store_nodes(state));
+}
+
 const char *selectors_missing_store_reason(const struct unresolved_args *selectors,
                                            const struct state *state) {
     if (selectors_in_use(selectors, SELECTORS_STORE) && set_is_empty(store_nodes(state)))
-        return "there is no store: no node has the role `store`";
+        return NO_STORE_ROLE;
     if (selectors_in_use(selectors, 1u << SELECTOR_STORE_LEADER) &&
         set_is_empty(find_store_leader(state)))
         return "no node leads the store";
@@ -635,7 +641,7 @@ static bool uses_selectors(const struct statement *self, unsigned selectors) {
 }
 
 /* Returns why the subject does not support the statement's selectors or successor, or NULL.
- * Whether any node has the role `store` is known only at run time. */
+ * Whether a node program has the role `store` is known only at run time. */
 static const char *unsupported_reason(const struct statement *self, const struct subject *subject) {
     const struct command *command = &self->command;
     const char *message = NULL;

@@ -161,6 +161,7 @@ static void handle_request(struct control *self, struct caller *caller, char *te
     text[length] = '\0';
     if (scenario_parse(text, length, "", scenario, &error, 1) > 0 ||
         !batch_validate(scenario, &self->monitor->header, self->is_read_only, &error) ||
+        !batch_check_store(scenario, &self->monitor->state, &error) ||
         !scenario_check_restores(scenario, &self->monitor->header, self->monitor->state.backed_up,
                                  &error)) {
         describe_error(text, length, &error, &message);

@@ -257,6 +257,8 @@ class Patroni(PostgresCluster):
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
+        if self.etcd_place == "apart":
+            self.quorum_kind = "store"
         members = read_members(self.config)
         by_node = {node: members[tuple(self.config.files(MEMBER_FILE, node))] for node in MEMBERS}
         if by_node and all(has_tag(member, "nofailover") for member in by_node.values()):

@@ -32,6 +32,7 @@
 #include "systems/subject/trace/system_state.h"
 
 #define NEEDS_REAL_SYSTEM "this is for real systems (ringleader help systems)"
+#define NO_STORE "this run has no store; a service that is run with --store has one"
 #define NO_NODE_PROTOCOL                                                                           \
     "a real system does not use the node protocol; try `shutdown`, or `ringleader exec`"
 #define CANNOT_HOLD                                                                                \
@@ -153,6 +154,16 @@ static bool needs_clients(const struct statement *statement) {
            system_condition_needs_clients(&statement->condition);
 }
 
+static bool names_store(const struct statement *statement) {
+    return selectors_in_use(&statement->selectors, SELECTORS_STORE) ||
+           selectors_in_use(&statement->condition.selectors, SELECTORS_STORE);
+}
+
+static bool has_store(const struct trace_header *run) {
+    return programs_are_service(&run->programs) || run->programs.is_store ||
+           system_setup(run)->quorum == SYSTEM_QUORUM_STORE;
+}
+
 /* Returns why this run does not support the statement, or NULL. */
 static const char *unsupported_reason(const struct statement *statement,
                                       const struct trace_header *run) {
@@ -212,6 +223,8 @@ static bool validate_system_statement(const struct statement *statement,
     const struct command *command = &statement->command;
     const struct system_setup *setup = system_setup(run);
 
+    if (names_store(statement) && !has_store(run))
+        return statement_fail(error, 1, NO_STORE);
     if (set_count(header_system_nodes(run)) == 1 && needs_replicas(command))
         return statement_fail(
             error, 1, "a single-node store has no switchover and no manager; see --store-nodes");
@@ -394,8 +407,7 @@ const struct subject_scenario service_scenario = {
         [FEATURE_BACKUP] = { .is_supported = true },
         [FEATURE_SHUTDOWN] = { .is_supported = true },
         [FEATURE_VOLUME] = { .is_supported = true },
-        [FEATURE_STORE] = { true, "this run has no store; a service that is run with --store has "
-                                  "one" },
+        [FEATURE_STORE] = { true, NO_STORE },
         [FEATURE_SUCCESSOR] = { .is_supported = true },
         [FEATURE_TELL] = { .unsupported_message = NO_NODE_PROTOCOL },
         [FEATURE_BEFORE_WRITE] = { .unsupported_message = NO_NODE_PROTOCOL },
