@@ -162,7 +162,7 @@ static void describe_not_passed(const struct survey_row *row, enum survey_phase 
     else if (which == PHASE_LAST_STEP && phase->problem == PROBLEM_NOT_SERVED &&
              row->last_survivor != NODE_NONE)
         text_appendf(out,
-                     "%s did not take the lock again within %s when the other instances were "
+                     "%s did not work again within %s when the other instances were "
                      "crashed in the last step",
                      node_name(row->last_survivor), waited.data);
     else if (which == PHASE_LAST_STEP && phase->problem == PROBLEM_NOT_SERVED)
