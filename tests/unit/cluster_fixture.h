@@ -8,6 +8,7 @@
  *     works          prints ten lines per second, unless the instance is down or paused
  *     limps          prints one line every two seconds
  *     succeeds       like `works`, but timed from the last step
+ *     assumes        gets no reply from the store between its lines
  *     waits          waits for the store
  *     exits, loops   exits once, or every two seconds
  *     ends           prints a line that matches --ends
@@ -171,6 +172,7 @@ static inline void print_line(uint8_t node, enum system_event_kind kind, enum wo
     if (header_is_scheduled(&header))
         text_format(work_line(&event)->job, WORK_JOB_BYTES, "%d",
                     (int)(now_us / system_setup(&header)->every_us));
+    work_line(&event)->is_offline = fact_now(node, "assumes") != NULL;
     if (fact_now(node, "counts") != NULL) {
         system_state(&monitor.state)->work.groups.has_token = true;
         text_copy(work_line(&event)->token, EVENT_WORD_BYTES, "1");

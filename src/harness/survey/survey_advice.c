@@ -24,7 +24,6 @@
 #define WAIT_LAG_US (US_PER_S / 2) /* the end of a wait is noticed within this time */
 enum { EXITS_NOTABLE = 3, REGULAR_MOVES_MIN = 3 };
 
-#define LEASE_ADVICE "give the lock a lease, and make the waiting instances retry"
 #define RETRY_ADVICE "make an instance keep retrying the lock, also after it has lost it"
 #define TIMEOUT_ADVICE "give the client a timeout below the lease"
 
@@ -57,7 +56,7 @@ static int64_t takeover_us(const struct survey_row *row) {
 /* A period in which an instance waited for a response from the lock store. */
 struct store_wait {
     uint8_t node; /* NODE_NONE: there was none */
-    int64_t length_us;
+    int64_t from_us, length_us;
     bool is_ongoing;
 };
 
@@ -75,7 +74,7 @@ static struct store_wait longest_wait_between(const struct survey_row *row,
                        : instance->longest_store_wait;
         if (set_has(instances, i) && wait.length_us > longest.length_us &&
             wait.from_us <= until_us && wait.from_us + wait.length_us >= from_us)
-            longest = (struct store_wait){ i, wait.length_us, is_ongoing };
+            longest = (struct store_wait){ i, wait.from_us, wait.length_us, is_ongoing };
     }
 
     return longest;
@@ -102,9 +101,15 @@ static struct store_wait wait_causing_outage(const struct survey_row *row,
     return longest_wait_between(row, instances, end_us - NOTABLE_US, end_us - NOTABLE_US);
 }
 
-static void add_wait(struct store_wait wait, struct advice *out) {
+/* Notes a wait.  Returns true if it shows that the client lacks a timeout below the lease.  One
+ * that began before the fault may be a standby's blocking request for the lock. */
+static bool add_wait(const struct survey_row *row, struct store_wait wait, struct advice *out) {
+    if (wait.node == NODE_NONE)
+        return false;
+
     text_appendf(&out->notes, "%s %s %s for a reply from the store\n", node_name(wait.node),
                  wait.is_ongoing ? "has waited" : "waited", summary_time(wait.length_us).data);
+    return wait.from_us >= row->fault_us - WAIT_LAG_US && wait.length_us > row->service.lease_us;
 }
 
 /* ---- failures ---- */
@@ -119,30 +124,30 @@ static bool was_affected(const struct survey_row *row, uint8_t node) {
 /* Explains why the old holder kept working during an overlap, and what to change. */
 static void explain_overlap(const struct survey_row *row, const struct work_overlap *overlap,
                             struct advice *out) {
-    const char *old = node_name(overlap->old_holder);
-    const int64_t end_reported_us = row->service.work.instance[overlap->old_holder].ended_us;
-    const bool has_reported_end = end_reported_us > row->last_fault_us;
-    const bool is_ongoing =
-        row->service.is_split_brain_ongoing &&
-        overlap->number == row->service.work.lock[overlap->lock_index].overlap.number;
+    const struct work *work = &row->service.work;
+    const uint8_t old = overlap->old_holder;
+    const int64_t ended_us = work->instance[old].ended_us;
+    const int64_t began_us = work->lock[overlap->lock_index].interval[old].first_us;
+    const bool has_ignored_end =
+        !work->uses_begin_end && ended_us > row->last_fault_us &&
+        overlap->until_us - ended_us > NOTABLE_US &&
+        began_us - ended_us <= work_idle_timeout_us(work, overlap->lock_index);
     const struct store_wait wait =
-        longest_wait_between(row, set_of(overlap->old_holder), overlap->from_us, overlap->until_us);
+        longest_wait_between(row, set_of(old), overlap->from_us, overlap->until_us);
+    /* A wait explains nothing if the overlap outlasted it, or if it was only the pause. */
+    const bool is_ongoing = row->service.is_split_brain_ongoing &&
+                            overlap->number == work->lock[overlap->lock_index].overlap.number;
+    const bool is_wait_relevant = wait.is_ongoing || (!is_ongoing && !overlap->after_pause);
 
-    if (has_reported_end && overlap->until_us - end_reported_us > NOTABLE_US &&
-        !row->service.work.uses_begin_end) {
-        text_appendf(&out->notes, "%s kept working after a line that matches --ends\n", old);
+    if (has_ignored_end) {
+        text_appendf(&out->notes, "%s kept working after a line that matches --ends\n",
+                     node_name(old));
         add_recommendation(out, "stop the work itself when the lock is lost");
-    } else if (wait.is_ongoing ||
-               (wait.node != NODE_NONE && !is_ongoing && !overlap->after_pause)) {
-        add_wait(wait, out);
+    } else if (is_wait_relevant && add_wait(row, wait, out)) {
         add_recommendation(
             out, TIMEOUT_ADVICE
             ", counting the time between two renewals, and stop working when one fails");
-    } else if (!row->service.is_store_wiped && !row->service.has_store_failed_over) {
-        /* A wiped or failed-over store might have confirmed the lock to both instances. */
-        if (is_ongoing && !has_reported_end && overlap->length_us > NOTABLE_US)
-            text_appendf(&out->notes, "%s never noticed that it had lost the lock, or ignored it\n",
-                         old);
+    } else if (overlap->is_old_holder_offline) {
         add_recommendation(out,
                            "check the lock before each batch, and stop working when that fails");
     }
@@ -183,24 +188,17 @@ static void explain_no_failover(const struct survey_row *row, struct advice *out
     else if (has_no_successor && row->round_count > 0)
         add_recommendation(out, RETRY_ADVICE);
     else if (has_no_successor && targets_holder(row))
-        add_recommendation(out, row->service.fault_command == COMMAND_KILL
-                                    ? "give the lock a lease, or let the store close unresponsive "
-                                      "connections (TCP keepalive)"
-                                    : LEASE_ADVICE);
+        add_recommendation(
+            out, "check that the lock expires when its holder stops responding, by a lease or by "
+                 "the store's TCP keepalive, and that the other instances keep trying");
 }
 
 static void explain_no_recovery(const struct survey_row *row, struct advice *out) {
     const struct store_wait wait =
         longest_wait_between(row, set_all(NODES_MAX), measured_us(row), measured_us(row));
 
-    if (wait.node != NODE_NONE) {
-        add_wait(wait, out);
+    if (add_wait(row, wait, out))
         add_recommendation(out, TIMEOUT_ADVICE);
-    } else if (row->service.is_store_wiped) {
-        add_recommendation(
-            out,
-            "make the service recreate its data in the store, such as a schedule or a session");
-    }
 
     if (row->service.exit_count >= EXITS_NOTABLE)
         text_appendf(&out->notes, "the instances exited %u times after the repair%s%s\n",
@@ -210,10 +208,9 @@ static void explain_no_recovery(const struct survey_row *row, struct advice *out
 }
 
 static void explain_no_final_takeover(const struct survey_row *row, struct advice *out) {
-    if (row->phase[PHASE_LAST_STEP].successor != NODE_NONE || row->service.is_store_wiped)
-        return;
-
-    add_recommendation(out, row->last_survivor != NODE_NONE ? RETRY_ADVICE : LEASE_ADVICE);
+    if (row->phase[PHASE_LAST_STEP].successor == NODE_NONE && row->last_survivor != NODE_NONE &&
+        !row->service.is_store_wiped)
+        add_recommendation(out, RETRY_ADVICE);
 }
 
 static void describe_two_successors(const struct survey_row *row, const struct work *work,
@@ -239,8 +236,7 @@ static void describe_long_outage(const struct survey_row *row, int64_t max_downt
                      : "",
                  summary_time(max_downtime_us).data);
 
-    if (wait.node != NODE_NONE) {
-        add_wait(wait, out);
+    if (add_wait(row, wait, out)) {
         add_recommendation(out, TIMEOUT_ADVICE);
     } else if (targets_holder(row) && takeover_us(row) > max_downtime_us) {
         add_recommendation(out,
@@ -258,14 +254,14 @@ static void add_slow_recovery(const struct survey_row *row, struct work_period o
 
     text_appendf(&out->notes, "the downtime outlasted the fault by %s\n",
                  summary_time(outage.from_us + outage.length_us - repaired_us(row)).data);
-    add_wait(wait, out);
-    add_recommendation(
-        out, "give the client a timeout, since TCP retransmissions back off exponentially");
+    if (add_wait(row, wait, out))
+        add_recommendation(out, TIMEOUT_ADVICE);
 }
 
 /* Returns true if the handover after SIGTERM caused downtime comparable to that of a crash. */
 static bool is_shutdown_like_crash(const struct survey_row *row) {
     return shuts_holder_down(row) && row->service.longest_outage.length_us >= NOTABLE_US &&
+           survey_row_final_takeover_us(row) > 0 &&
            takeover_us(row) >= survey_row_final_takeover_us(row) / 2;
 }
 
@@ -280,8 +276,9 @@ static void describe_pass(const struct survey_row *row, struct advice *out) {
     }
 
     if (is_shutdown_like_crash(row))
-        add_recommendation(out,
-                           "for a faster handover, make the service release the lock on SIGTERM");
+        text_appendf(&out->notes, "a takeover took %s after SIGTERM, and %s after a crash\n",
+                     summary_time(takeover_us(row)).data,
+                     summary_time(survey_row_final_takeover_us(row)).data);
 
     add_slow_recovery(row, metrics.longest_outage, out);
 }
@@ -306,15 +303,12 @@ static void describe_store(const struct survey_row *row, const struct system_sta
         text_append(&out->notes, "the store changed its leader\n");
 
     if (row->service.has_split_brain && row->service.has_store_failed_over && has_lost_writes &&
-        !row->service.is_store_wiped) {
-        out->recommendations = text_init(
-            out->recommendations.data,
-            out->recommendations.capacity); /* no change to the service alone would help */
+        !row->service.is_store_wiped)
         add_recommendation(out,
                            "keep the lock in a store whose failover loses no writes, such as etcd");
-    }
 
-    if (final_state->tokens.wrong.number > 0 && (row->service.is_store_wiped || has_lost_writes))
+    if (final_state->tokens.wrong.number > 0 && final_state->tokens.wrong.t_us >= row->fault_us &&
+        (row->service.is_store_wiped || has_lost_writes))
         add_recommendation(
             out, "take the tokens from a counter that survives a loss of the store's data");
 }
@@ -335,14 +329,9 @@ static void describe_lock_moves(const struct survey_row *row, struct advice *out
         text_appendf(
             &out->notes, "the lock moved every %s without any fault\n",
             summary_time((moves->shortest_interval_us + moves->longest_interval_us) / 2).data);
-    else if (moves->count > 0)
+    else if (moves->count > 0 && !row->service.has_split_brain) /* or others may only have joined */
         text_appendf(&out->notes, "the lock moved %u time%s without any fault\n",
                      (unsigned)moves->count, plural(moves->count));
-
-    /* The lock was repeatedly taken from a holder that kept working. */
-    if (is_regular && row->service.has_split_brain &&
-        moves->shortest_interval_us > work_idle_timeout_us(&row->service.work, 0))
-        add_recommendation(out, "make sure that the holder's renewal extends the lease");
 }
 
 void advice_describe(const struct survey_row *row, const struct system_state *final_state,

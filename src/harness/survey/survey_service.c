@@ -17,8 +17,10 @@ void service_log_init(struct service_log *self) {
 /* The holder is the instance that most recently began a period of work. */
 static void track_moves(struct lock_moves *self, const struct work *work) {
     const struct work_interval *period = work->lock[0].interval;
-    if (work_lock_is_intermittent(work, 0)) /* its instances may alternate */
+    if (work_lock_is_intermittent(work, 0)) {
+        self->count = 0; /* its instances may alternate */
         return;
+    }
 
     uint8_t holder = 0;
     for (uint8_t i = 1; i < NODES_MAX; i++) {
@@ -61,7 +63,8 @@ void service_log_record_fault(struct service_log *self, const struct state *stat
                               const struct command *command) {
     self->has_fault = true;
     self->fault_command = command->kind;
-    self->store_leader = set_first(system_state(state)->store.leaders);
+    self->lease_us = state_failover_us(state);
+    self->store_leaders = system_state(state)->store.leaders;
 }
 
 void service_log_record_event(struct service_log *self, const struct state *state,
@@ -69,7 +72,7 @@ void service_log_record_event(struct service_log *self, const struct state *stat
     if (set_has(state_store_nodes(state), event->node)) {
         self->is_store_wiped |= state->node[event->node].started_with_empty_disk;
         self->has_store_failed_over |= event->kind == EVENT_ROLE &&
-                                       event->node != self->store_leader &&
+                                       !set_has(self->store_leaders, event->node) &&
                                        text_equal(event->role_name, ROLE_NAME_STORE_LEADER);
     }
 

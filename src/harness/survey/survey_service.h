@@ -22,8 +22,9 @@ struct service_log {
     struct lock_moves moves;
     bool has_fault;
     enum command_kind fault_command; /* the first command of the fault */
+    int64_t lease_us;                /* as specified or assumed */
 
-    uint8_t store_leader;  /* before the fault */
+    struct node_set store_leaders; /* before the fault */
     int64_t store_down_us; /* the last time the store was unavailable, or TIME_DISTANT_PAST */
     bool has_store_failed_over;
     bool is_store_wiped; /* a node of the store restarted without its data */

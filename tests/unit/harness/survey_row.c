@@ -68,7 +68,7 @@ TEST(a_member_that_does_not_recover_is_named) {
 }
 
 TEST(no_fault_is_injected_without_a_baseline) {
-    SCRIPT(describe_result, "kill: B works -1 => FAIL: split brain of A and B[...]\n"
+    SCRIPT(describe_result, "kill: B works -1, B assumes -1 => FAIL: split brain of A and B[...]\n"
                             "db kill: C differs -1 => FAIL: no steady state was reached within "
                             "[...]: C is missing [...]\n");
     assert_true(row.fault_us == TIME_NEVER);
@@ -76,7 +76,7 @@ TEST(no_fault_is_injected_without_a_baseline) {
 
 TEST(a_service_without_a_lock_fails_the_baseline) {
     FOR_EACH (fault, "kill", "store-pause") {
-        run_alone(text_temp("%s: B works -1", fault));
+        run_alone(text_temp("%s: B works -1, B assumes -1", fault));
         assert_int_equal(entry->exit_code, EXIT_VIOLATED);
         assert_int_equal(row.phase[PHASE_BASELINE].result, PHASE_FAILED);
     }
@@ -236,9 +236,15 @@ TEST(the_last_step_has_its_own_column) {
 TEST(a_split_brain_gets_advice_that_matches_the_observations) {
     SCRIPT(
         describe_result,
-        "partition: A works 0, B works 5 => FAIL: A continued to work for 20.9 s after B began to "
-        "work; A never noticed that it had lost the lock, or ignored it > check the lock "
-        "before each batch, and stop working when that fails\n"
+        "partition: A works 0, A assumes 0, B works 5 => FAIL: A continued to work for 20.9 s "
+        "after B began to work > check the lock before each batch, and stop working when that "
+        "fails\n"
+
+        /* It does ask the store, so the cause is unknown. */
+        "reset: A works 0, B works 5 => FAIL: A continued to work for [...] after B began to work\n"
+
+        "store-refusal: A ends 1, A works 17, B works 17.5 => FAIL: A continued to work for [...] "
+        "after B began to work\n"
 
         "partition: A works 0..20, A waits 0..20, B works 5, A succeeds 5 => FAIL: A continued to "
         "work for 15.0 s after B began to work; A waited 20.0 s for a reply from the store > give "
@@ -254,10 +260,12 @@ TEST(a_split_brain_gets_advice_that_matches_the_observations) {
 
         "partition: A limps 0, B works 5 => FAIL: A continued to work for [...]\n"
 
-        "partition: A works 0..8, C waits 0..9, B works 5, A succeeds 5 => FAIL: [...] began to "
+        "partition: A works 0..8, A assumes 0, C waits 0..9, B works 5, A succeeds 5 => FAIL: "
+        "[...] began to "
         "work > check the lock before each batch, and stop working when that fails\n"
 
-        "pause: A works 0..12, B works 5, A succeeds 5 => FAIL: A resumed and continued to work "
+        "pause: A works 0..12, A assumes 0, B works 5, A succeeds 5 => FAIL: A resumed and "
+        "continued to work "
         "[...] > check the lock before each batch, and stop working when that fails "
         "> " WORK_FENCING_ADVICE "\n"
 
@@ -267,7 +275,8 @@ TEST(a_split_brain_gets_advice_that_matches_the_observations) {
         "store-wipe: A works 0..4, B works 1, A succeeds 5 => FAIL: [...]; the store lost "
         "all its data\n"
 
-        "reset: A works 0, A ends 25, B works 5 => FAIL: [...] began to work > check [...]\n"
+        "reset: A works 0, A assumes 0, A ends 25, B works 5 => FAIL: [...] began to work > check "
+        "[...]\n"
 
         "pause: B works 5..12, C works 8 => FAIL: B continued to work for 4.0 s after C began to "
         "work\n"
@@ -282,18 +291,16 @@ TEST(a_split_brain_gets_advice_that_matches_the_observations) {
 TEST(work_that_stops_gets_advice_that_matches_the_observations) {
     SCRIPT(
         describe_result,
-        "crash: lease 5 => FAIL: no instance took over [...] > give the lock a lease, and make the "
-        "waiting instances retry\n"
+        "crash: lease 5 => FAIL: no instance took over [...] > check that the lock expires [...]\n"
         "shutdown: lease 5, A lingers 0, A works 0 => FAIL: leadership did not move "
         "[...] > release the lock on SIGTERM, and exit\n"
-        "kill: lease 5 => FAIL: [...] > give the lock a lease, or let the store close unresponsive "
-        "connections[...]\n"
+        "store-kill: lease 5, B waits -1 => FAIL: [...] for a reply from the store\n"
         "store-kill: lease 5, B waits 2 => FAIL: [...]: B is waiting for a reply from the "
         "store[...] > give the client a timeout below the lease\n"
         "store-restart: lease 5 => FAIL: [...]: no reachable instance kept working\n"
         "store-wipe: lease 5, A exits 20, B exits 21, C exits 22 => FAIL: [...]; the "
         "instances exited 3 times after the repair, the last time with: READONLY; the store lost "
-        "all its data > make the service recreate [...]\n");
+        "all its data\n");
 }
 
 TEST(a_wrong_token_is_blamed_on_the_store_only_if_the_store_lost_data) {
@@ -318,7 +325,7 @@ TEST(the_last_step_finds_waiting_instances_that_are_broken) {
     SCRIPT(describe_result,
            "store-kill: lease 5, A works 0 => FAIL: no instance took over within 50.0 s when the "
            "leader "
-           "was crashed in the last step > give the lock a lease, [...]\n"
+           "was crashed in the last step\n"
            "reset: lease 5, A works 0, B succeeds 5..6 => FAIL: B led in the last step, but after "
            "50.0 s no reachable instance kept working\n"
            "standby-partition: A works 0, B succeeds 5, C succeeds 7 => FAIL: B and C worked "
@@ -357,9 +364,10 @@ TEST(a_passing_row_reports_an_unusual_cost) {
 
         "store-kill: A waits 0..28, A works 28, B succeeds 5 => PASS; the downtime outlasted the "
         "fault by 11.3 s; A waited 28.0 s for a reply from the store > give the client a "
-        "timeout, since TCP retransmissions back off exponentially\n"
+        "timeout below the lease\n"
 
-        "shutdown: B works 5, A succeeds 5 => PASS > for a faster handover[...]\n"
+        "shutdown: B works 5, A succeeds 5 => PASS; a takeover took 5.0 s after SIGTERM, and 5.0 s "
+        "after a crash\n"
 
         "shutdown: B works 0.2, A succeeds 5 => PASS\n");
 }
@@ -401,8 +409,8 @@ TEST(a_store_that_does_not_come_back_is_not_the_fault_of_the_service) {
 TEST(the_last_step_tests_the_instance_that_lost_the_lock) {
     SCRIPT(describe_result,
            "partition: lease 5, B works 5, A succeeds 5 => PASS\n"
-           "store-kill: lease 5, B works 12, C succeeds 5 => FAIL: A did not take [...]\n"
-           "partition: lease 5, B works 5, C succeeds 5 => FAIL: A did not take the lock again "
+           "store-kill: lease 5, B works 12, C succeeds 5 => FAIL: A did not work [...]\n"
+           "partition: lease 5, B works 5, C succeeds 5 => FAIL: A did not work again "
            "within 50.0 s when the other instances were crashed in the last step > make an "
            "instance keep retrying the lock, also after it has lost it\n");
     EXPECT_TEXT(row.script, "[...] crash B C\n[...]");
@@ -432,7 +440,7 @@ TEST(the_first_holder_leads_again_and_suffers_the_fault_again) {
            "repeated-failover: lease 5, B works 5..14, A works 18, C works 32 => FAIL: A continued "
            "to work [...]; the row ended in round 3 of 3[...]\n"
            "repeated-failover: lease 5, B works 5..14, A works 18..27, C works 32 => FAIL: A did "
-           "not take the lock again [...]\n"
+           "not work again [...]\n"
            "repeated-failover: lease 5, B works 5..14, A works 18..27, C works 32, A succeeds 5 "
            "=> PASS\n");
     EXPECT_TEXT(row.script, "[...] isolate leader\n[...] isolate B C\n[...] isolate leader\n[...]");
@@ -488,8 +496,8 @@ TEST(an_accepted_failure_does_not_hide_a_later_one) {
         describe_verdict,
         "db kill [no-failover]: => FAIL: the steady state did not return [...]; no-recovery was "
         "not expected[...]\n"
-        "partition [split-brain]: lease 5, A works 0..9, B works 5 => FAIL: A did not take the "
-        "lock again [...]; no-standby was not expected\n"
+        "partition [split-brain]: lease 5, A works 0..9, B works 5 => FAIL: A did not work "
+        "again [...]; no-standby was not expected\n"
         "repeated-failover [split-brain]: lease 5, A works 0..7, B works 5..14 => FAIL: in round "
         "2, [...]\n"
         "db repeated-failover [no-failover]: A leads 47..57, K writes 47..57 => FAIL: in round "
@@ -557,8 +565,7 @@ TEST(the_row_without_a_fault_only_waits_a_minute) {
 TEST(a_lock_that_moves_without_a_fault_is_reported) {
     SCRIPT(describe_result,
            "no-fault: A works 0..8, B works 6..14, C works 12..20, A works 18 => FAIL: [...]; "
-           "the lock moved every 6.0 s without any fault > make sure that the holder's renewal "
-           "extends the lease\n"
+           "the lock moved every 6.0 s without any fault\n"
            "no-fault: A works 0..5, B works 6..11, C works 12..39, A works 40 "
            "=> PASS; the lock moved 3 times without any fault\n"
            "no-fault: lease 5, A works 0..5, B works 6..11, C works 12..17, A works 18..23 => "
@@ -616,8 +623,8 @@ TEST(the_faults_depend_on_the_store) {
 static const char *printed_rows(enum results_format format) {
     begin_survey(1);
     run_row("kill: B works 5, A succeeds 5");
-    run_row("reset: A works 0..8, B works 5, A succeeds 5");
-    run_row("partition: A works 0, B works 5");
+    run_row("reset: A works 0..8, A assumes 0, B works 5, A succeeds 5");
+    run_row("partition: A works 0, A assumes 0, B works 5");
     return printed(format, FOR_TERMINAL);
 }
 
@@ -628,7 +635,6 @@ TEST(the_text_has_each_piece_of_advice_once) {
                 "  kill          5.0 s     5.0 s            0  PASS\n[...]"
                 "FAIL  reset: A continued to work for 3.0 s after B began to work\n[...]"
                 "FAIL  partition: A continued to work for 20.9 s after B began to work\n"
-                "      A never noticed that it had lost the lock, or ignored it\n"
                 "      advice: check the lock before each batch, and stop working when that fails\n"
                 "[...]- A lease of 10s was assumed. Specify yours with --lease.\n"
                 "FAIL  survey: 2 of 3 rows failed: reset, partition\n");
