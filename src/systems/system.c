@@ -858,7 +858,10 @@ static void handle_system_command(struct network *network, const struct command 
 }
 
 static void deliver(struct network *network, uint8_t id, const struct frame *frame) {
-    virtual_network_deliver(&system_of(network)->network, id, frame);
+    struct system *self = system_of(network);
+    if (self->has_work_patterns)
+        service_handle_frame(&self->service, id, frame->body->ethernet_frame, frame->body->length);
+    virtual_network_deliver(&self->network, id, frame);
 }
 
 /* All members of a real system have their own clock. */

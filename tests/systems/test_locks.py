@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from lib import FAIL, PASS
+from lib import FAIL, INCONCLUSIVE, PASS
 
 pytestmark = pytest.mark.needs("redis", "etcd")
 
@@ -85,3 +85,43 @@ def test_writes_that_the_store_loses_are_reported_separately(cli):
     assert run["summary"]["lost_writes"] is None
     assert run["store"]["summary"]["lost_writes"] > 0
     assert run["store"]["display"]["claimed_us"] > 0
+
+
+JOBS = """
+import contextlib, sys, time, redis
+store = redis.Redis()
+lock = store.lock("job", timeout=60, sleep=0.001) if sys.argv[1] == "lock" else contextlib.nullcontext()
+while True:
+    with lock:
+        print("job begins")
+        time.sleep(0.001)
+        print("job done")
+    time.sleep(0.005)
+"""
+
+
+@pytest.mark.parametrize(
+    ("mode", "patterns", "verdict"),
+    [
+        ("lock", "--works done", INCONCLUSIVE),
+        ("lock", "--begins begins --ends done", PASS),
+        ("none", "--works done", FAIL),
+    ],
+)
+def test_short_jobs_fail_only_without_a_lock(cli, mode, patterns, verdict):
+    cli.write("jobs.py", JOBS)
+    options = f"--store redis --client none --overlap 0 {patterns}"
+    run = cli.run(f"{options} -- /usr/bin/python3 jobs.py {mode}", "2s end")
+
+    assert run["exit"] == verdict
+    assert ("--begins and --ends" in run["reason"]) == (verdict == INCONCLUSIVE)
+
+
+def test_a_url_with_a_password_works_in_the_clients_of_redis(cli):
+    cli.write("redis.conf", 'requirepass "a b@/:%+"\nmasterauth "a b@/:%+"\n')
+    cli.write("ping.sh", """
+        redis-cli --no-auth-warning -u "$REDIS_URL" ping
+        /usr/bin/python3 -c 'import os, redis; print(redis.from_url(os.environ["REDIS_URL"]).ping())'
+    """)
+
+    assert cli("with --store redis --config redis.conf -- sh ping.sh").stdout == "PONG\nTrue\n"

@@ -700,7 +700,6 @@ static void prepare_instance(struct member_process *self, struct sandbox_place p
         sandbox_io_fail("", info.text);
 
     self->is_instance = route_to_store(place);
-    self->output.reports_offline = true;
     self->start_due_us = TIME_NEVER;
 }
 

@@ -113,30 +113,6 @@ static bool can_merge(const struct work_line *one, const struct work_line *other
     return one->job[0] == '\0' && other->job[0] == '\0' && text_equal(one->token, other->token);
 }
 
-/* Returns one more than the packets that this node has sent to others, or 0 if that is unknown. */
-static uint64_t count_sent_packets(void) {
-    enum { COLUMN = 10 };
-    char table[2048];
-    char *at =
-        sys_read_file("/proc/self/net/dev", table, sizeof table) ? strstr(table, "eth0:") : NULL;
-    if (at == NULL)
-        return 0;
-
-    uint64_t count = 0;
-    at += strlen("eth0:");
-    for (int i = 0; i < COLUMN; i++)
-        count = strtoull(at, &at, 10);
-    return count + 1;
-}
-
-/* Call only for a line that has just been printed, or the count could include the next request. */
-static void report_offline(const struct instance_output *self, struct pending_line *pending) {
-    const uint64_t before = pending->sent_packets;
-    pending->sent_packets = self->reports_offline ? count_sent_packets() : 0;
-    if (before > 0 && pending->sent_packets == before)
-        report(self, "offline", "");
-}
-
 static void on_match(struct instance_output *self, const struct pattern_match *match) {
     struct pending_line unmerged = { .count = 0 };
     struct pending_line *pending =
@@ -157,7 +133,6 @@ static void on_match(struct instance_output *self, const struct pattern_match *m
         instance_output_flush(self);
         report_work(self, pending);
     } else if (pending->printed_us - pending->reported_us >= MERGE_US) {
-        report_offline(self, pending);
         flush_pending(self, pending);
     }
 }

@@ -9,7 +9,6 @@
  *                                  pattern_match, and TEXTS are the lock, job, token and line,
  *                                  separated by tabs
  *     output LINE                  a line that shows no work; only while reports_unmatched is set
- *     offline                      no packet was sent between the last line and the next `work`
  *     exit STATUS TIME TAIL        the service has exited
  *     clock TIME                   every line up to this time has been reported
  *
@@ -42,8 +41,7 @@ struct instance_output {
     int slave_fds[INSTANCE_STREAMS];          /* the service's ends of the pseudo-terminals */
     int log_fd;                               /* borrowed; at first our stderr, the node's log */
     char prefix[16];                          /* for all reports except `clock`; initially "" */
-    bool ends_are_work;   /* an --ends line counts as a success, and is not reported as `output` */
-    bool reports_offline; /* send `offline` lines */
+    bool ends_are_work; /* an --ends line counts as a success, and is not reported as `output` */
     bool reports_unmatched; /* send `output` lines */
     /* The time at which the output that is read next was printed.  The caller intercepts the
      * service's write() calls and sets this at each one, so a line gets the time of its write()
@@ -57,8 +55,7 @@ struct instance_output {
     struct pending_line {
         struct pattern_match match;
         int64_t printed_us, reported_us;
-        uint64_t sent_packets; /* at the last line that was reported at once */
-        uint32_t count;        /* 0: none pending */
+        uint32_t count; /* 0: none pending */
     } pending[WORK_LOCKS_MAX];
 
     struct stderr_tail stderr_tail; /* since the last work line */

@@ -27,6 +27,7 @@
 #include "runtime/program/node_protocol.h"
 #include "runtime/program/process.h"
 #include "runtime/threads/sys.h"
+#include "systems/network/frame_headers.h"
 #include "systems/node/member.h"
 #include "systems/node/state_line.h"
 #include "systems/subject/trace/events.h"
@@ -188,6 +189,53 @@ static void update_roles(struct service *self) {
     }
 }
 
+/* ---- replies ---- */
+
+void service_handle_frame(struct service *self, uint8_t node, const uint8_t *frame, size_t length) {
+    struct service_instance *instance = &self->instance_states[node];
+    if (!set_has(self->instances, node) || self->work.nodes_elect_leader)
+        return;
+
+    if (self->work.instance[node].first_packet_us == 0) /* this frame replies to it */
+        notify_work(self, EVENT_SEND, node);
+
+    /* An acknowledgement or a reset grants no lock. */
+    const struct frame_headers headers = frame_headers_parse(frame, length);
+    if ((headers.protocol == PROTOCOL_TCP || headers.protocol == PROTOCOL_UDP) &&
+        headers.data_bytes > 0)
+        instance->reply_real_us[instance->reply_count++ % SERVICE_REPLIES_MAX] =
+            sys_real_ns() / 1000;
+}
+
+/* Returns false only if the instance certainly received no data between the two times. */
+static bool may_have_reply(const struct service_instance *instance, int64_t from_real_us,
+                           int64_t until_real_us) {
+    for (uint64_t age = 1; age <= instance->reply_count; age++) {
+        if (age > SERVICE_REPLIES_MAX)
+            return true;
+
+        const int64_t reply_us =
+            instance->reply_real_us[(instance->reply_count - age) % SERVICE_REPLIES_MAX];
+        if (reply_us <= until_real_us)
+            return reply_us >= from_real_us;
+    }
+
+    return false;
+}
+
+/* Sets work_line.is_offline of a --works line whose printed_us is still real time. */
+static void mark_offline(struct service *self, struct event *event) {
+    struct service_instance *instance = &self->instance_states[event->node];
+    const uint8_t lock = work_find_lock(&self->work, event->custom_name);
+    if (lock == WORK_LOCKS_MAX || self->work.nodes_elect_leader)
+        return;
+
+    const int64_t before_us = instance->line_real_us[lock];
+    instance->line_real_us[lock] = system_event(event)->printed_us;
+    work_line(event)->is_offline =
+        before_us > 0 && !may_have_reply(instance, before_us, instance->line_real_us[lock]);
+}
+
 /* ---- lines ---- */
 
 static void enqueue(struct service *self, const struct event *event) {
@@ -219,8 +267,6 @@ static void on_work(struct service *self, uint8_t node, const char *at) {
     parse_field(&at, line->job, sizeof line->job);
     parse_field(&at, line->token, sizeof line->token);
     parse_field(&at, line->text, sizeof line->text);
-    line->is_offline = self->instance_states[node].is_offline && !self->work.nodes_elect_leader;
-    self->instance_states[node].is_offline = false;
     enqueue(self, &event);
 }
 
@@ -273,8 +319,6 @@ bool service_handle_line(struct service *self, uint8_t node, const char *line) {
         self->instance_states[node].clock_real_us = instance_output_parse_number(&rest);
     else if (text_starts_with(line, "work "))
         on_work(self, node, rest);
-    else if (text_equal(line, "offline"))
-        self->instance_states[node].is_offline = true;
     else if (text_starts_with(line, "exit "))
         on_exit_line(self, node, rest);
     else if (text_starts_with(line, "output "))
@@ -364,6 +408,9 @@ bool service_emit_line(struct service *self) {
     struct event event = self->queue[0];
     struct system_event *fields = system_event(&event);
     memmove(self->queue, self->queue + 1, (size_t)--self->queue_count * sizeof *self->queue);
+    if (system_event_kind(&event) == SYSTEM_EVENT_WORK && fields->work_kind == WORK_PIECE)
+        mark_offline(self, &event);
+
     /* Preserve the order even if cluster time has not advanced. */
     self->printed_us =
         time_min(time_max(instance_output_to_cluster_us(fields->printed_us, network->now_us),

@@ -7,6 +7,7 @@
  */
 #pragma once
 
+#include <stddef.h>
 #include <stdint.h>
 
 #include "core/base/error.h"
@@ -18,7 +19,7 @@
 #include "systems/subject/trace/work.h"
 #include "systems/workload/job_history.h"
 
-enum { SERVICE_QUEUE_MAX = 512, SERVICE_UNMATCHED_LINES = 2 };
+enum { SERVICE_QUEUE_MAX = 512, SERVICE_UNMATCHED_LINES = 2, SERVICE_REPLIES_MAX = 64 };
 /* Maximum number of events from one dequeued line or one tick. */
 enum { SERVICE_EVENTS_MAX = 2 * NODES_MAX + 4 };
 
@@ -28,12 +29,16 @@ struct service_instance {
     int64_t first_begun_us;   /* first start, or TIME_NEVER */
     int64_t begun_us;         /* latest or next start, or TIME_NEVER */
     int64_t clock_real_us;    /* all lines up to this time have been reported */
-    bool is_offline;          /* for its next work line; see struct work_line */
     int64_t exited_us;        /* last unexpected exit, or TIME_DISTANT_PAST */
     int64_t first_matched_us; /* first match since the last exit; 0: none */
     /* Consecutive failures right after the first match; see EARLY_FAILURE_US. */
     uint32_t early_failure_count;
     char stderr_tail[EVENT_TEXT_BYTES];
+
+    int64_t line_real_us[WORK_LOCKS_MAX]; /* its last emitted line under each lock, or 0 */
+    /* When it last received data: a ring, since its lines are emitted only later. */
+    int64_t reply_real_us[SERVICE_REPLIES_MAX];
+    uint64_t reply_count;
 };
 
 struct service {
@@ -72,6 +77,8 @@ void service_sync_nodes(struct service *self);
 /* Handles a line that `node` sent to ringleader.  Returns false if it is not one of the lines that
  * only instances send. */
 bool service_handle_line(struct service *self, uint8_t node, const char *line);
+/* Call just before `node` receives an Ethernet frame. */
+void service_handle_frame(struct service *self, uint8_t node, const uint8_t *frame, size_t length);
 /* Reports the state of a node of the lock store.  Omits its terms and votes, which are unrelated to
  * who holds the lock.  Returns true if its role has changed. */
 bool service_handle_store_state(struct service *self, uint8_t node, const struct state_line *line);

@@ -46,7 +46,8 @@ static void lead_from_start(uint8_t node) {
     monitor_handle_event(&monitor, &event);
 }
 
-enum { BEGINS = 1, PLAIN_ENDS = 2, NO_EVERY = 4, NO_GROUP = 8, NOT_READY = 16 };
+enum { BEGINS = 1, PLAIN_ENDS = 2, NO_EVERY = 4, NO_GROUP = 8, NOT_READY = 16, OFFLINE = 32 };
+static bool are_offline; /* no reply reaches the instances between their lines */
 
 static void begin_service(unsigned options) {
     static struct trace_header header;
@@ -63,6 +64,7 @@ static void begin_service(unsigned options) {
     setup->groups.ends_have_job = !(options & PLAIN_ENDS);
     setup->every_us = options & NO_EVERY ? 0 : MS(1000);
 
+    are_offline = (options & OFFLINE) != 0;
     memset(&history, 0, sizeof history);
     monitor_init(&monitor, &header, NULL);
     for (uint8_t node = A; node <= D; node++)
@@ -77,6 +79,7 @@ static struct event line_of(int64_t t_us, uint8_t node, enum work_kind kind, con
                             const char *lock) {
     struct event event;
     system_event_init(&event, t_us, SYSTEM_EVENT_WORK, node);
+    work_line(&event)->is_offline = are_offline;
     system_event(&event)->printed_us = t_us;
     system_event(&event)->work_kind = (uint8_t)kind;
     text_copy(work_line(&event)->job, WORK_JOB_BYTES, text_equal(job, "-") ? "" : job);
@@ -207,7 +210,7 @@ TEST(instances_without_a_lock_repeat_each_job_or_without_the_group_are_a_split_b
                     "1010 B works 1\n"
                     "1100 reason => the job `1` was finished twice, by A and B\n");
 
-    begin_service(NO_EVERY | NO_GROUP);
+    begin_service(NO_EVERY | NO_GROUP | OFFLINE);
     SCRIPT(service, "1000 A works -\n"
                     "1005 caveat\n"
                     "1010 B works -\n"
@@ -219,6 +222,23 @@ TEST(instances_without_a_lock_repeat_each_job_or_without_the_group_are_a_split_b
                     "1300 reason => split brain of A and B\n"
                     "1300 caveat => [...]If they share jobs, add a capture group `job` to "
                     "--works[...]\n");
+}
+
+TEST(two_lines_in_a_period_are_a_split_brain_only_after_periods_with_one) {
+    begin_service(NO_GROUP);
+    for (int ms = 1000; ms <= 5000; ms += 1000) {
+        print(MS(ms), A, WORK_PIECE, "", "");
+        print(MS(ms + 2), B, WORK_PIECE, "", "");
+    }
+    SCRIPT(service, "5500 count => INCONCLUSIVE\n");
+
+    begin_service(NO_GROUP);
+    for (int ms = 1000; ms <= 5000; ms += 1000) {
+        print(MS(ms), A, WORK_PIECE, "", "");
+        if (ms >= 3000)
+            print(MS(ms + 2), B, WORK_PIECE, "", "");
+    }
+    SCRIPT(service, "5500 reason => split brain of A and B\n");
 }
 
 TEST(an_interrupted_job_may_run_again) {

@@ -6,6 +6,7 @@
  *     A works 0..5000/100 [LOCK]    a line every 100 ms; `A works 9000` is a single line
  *     A begins T [LOCK]             ends, exits, pauses, resumes, stops, starts, waits, answered
  *     A works 9000 =7 [LOCK]        with the fencing token 7
+ *     A offline T                   from T on, no data reaches it between its lines so far
  *     A faults T, A heals T         a fault or a repair without other effects; D wipes T
  *     cost T, overlap T, workers T, violations T, verdict T, incident T      queries as of time T
  */
@@ -168,6 +169,7 @@ static void service(const char *text, struct text *out) {
                          { "resumes", .kind = EVENT_RESUME },
                          { "stops", .kind = EVENT_STOP },
                          { "starts", .kind = EVENT_START },
+                         { "connects", .kind = EVENT_SEND },
                          { "waits", EVENT_CUSTOM, SYSTEM_EVENT_STORE_WAIT },
                          { "answered", EVENT_CUSTOM, SYSTEM_EVENT_STORE_WAIT } };
     static int64_t waits_us;
@@ -193,6 +195,15 @@ static void service(const char *text, struct text *out) {
         }
     }
 
+    if (text_equal(verb, "offline")) {
+        const int64_t from_us = next_time(&line);
+        for (struct event *event = events; event < events + count; event++) {
+            if (system_event_kind(event) == SYSTEM_EVENT_WORK && event->node == node_of(first))
+                work_line(event)->is_offline |= event->t_us >= from_us;
+        }
+        return;
+    }
+
     if (text_equal(verb, "faults") || text_equal(verb, "heals") || text_equal(verb, "wipes")) {
         struct event *event = add(EVENT_COMMAND, NODE_NONE, next_time(&line));
         assert_true(command_parse(verb[0] == 'f'   ? "cut A B"
@@ -212,6 +223,8 @@ static void service(const char *text, struct text *out) {
             ? add_system_event(incarnations[row].system_kind, node_of(first), t_us)
             : add(incarnations[row].kind, node_of(first), t_us);
     event->revived = event->kind == EVENT_START;
+    if (event->kind == EVENT_SEND)
+        event->id = (uint64_t)count;
     system_event(event)->exit_status = system_event_kind(event) == SYSTEM_EVENT_EXIT;
     event->has_ended = text_equal(verb, "answered");
     if (text_equal(verb, "waits"))
@@ -295,6 +308,7 @@ TEST(one_more_batch_after_a_long_block_is_no_long_split_brain) {
     SCRIPT(service, "A works 0..5350/50\n"
                     "B works 5060..40000/100\n"
                     "A works 33000..33100/100\n"
+                    "A offline 33000\n"
                     "cost 40000 => down 0, split 390\n"
                     "violations 40000\n");
 }
@@ -318,7 +332,8 @@ TEST(two_workers_are_a_split_brain_however_much_a_fault_slows_them_down) {
             SCRIPT(service, "A works 0..5000/100\nA faults 5010\n");
             add_work(A, WORK_PIECE, text_temp("5150..20000/%d", periods_ms[a]), "", "");
             add_work(B, WORK_PIECE, text_temp("10000..20000/%d", periods_ms[b]), "", "");
-            SCRIPT(service, "violations 20000 => [...]A and B work at the same time[...]\n");
+            SCRIPT(service, "A offline 5010\n"
+                            "violations 20000 => [...]A and B work at the same time[...]\n");
             assert_uint_in_range(summary_of(&monitor.state, MS(20000)).split_brain_us,
                                  MS(10000 - 2 * time_max(periods_ms[a], periods_ms[b])), MS(10000));
         }
@@ -402,16 +417,48 @@ TEST(turns_that_outlast_the_idle_time_pass) {
     SCRIPT(service, "verdict 20000 => PASS\n");
 }
 
-TEST(a_service_without_a_lock_fails) {
+/* Instances take a lock for each job of job_us, print one line, and sleep for up to sleep_us. */
+static void run_jobs(struct rng *rng, int instances, int64_t job_us, int64_t sleep_us) {
+    int64_t due_us[3] = { 0, MS(200), MS(210) }, free_us = 0;
+    while (count < EVENTS_MAX / 2 && free_us < MS(60000)) {
+        uint8_t next = A;
+        for (uint8_t node = B; node < instances; node++)
+            next = due_us[node] < due_us[next] ? node : next;
+
+        free_us = time_max(due_us[next], free_us) + job_us;
+        system_event(add_system_event(SYSTEM_EVENT_WORK, next, free_us))->work_kind = WORK_PIECE;
+        due_us[next] = free_us + sleep_us / 2 + (int64_t)rng_below(rng, sleep_us / 2 + 1);
+    }
+}
+
+TEST(a_lock_per_job_is_inconclusive_at_any_rate_and_the_same_lines_fail_without_replies) {
+    static const int64_t jobs_us[] = { 500, 1000, MS(10), MS(40), MS(300), MS(1000) };
+    static const int64_t sleeps_us[] = { 2, MS(5), MS(100), MS(2000) };
+    for (size_t i = 0; i < 2 * COUNT_OF(jobs_us) * COUNT_OF(sleeps_us); i++) {
+        struct rng rng;
+        rng_init(&rng, i);
+        begin_service(false, OVERLAP_FORBIDDEN_US);
+        run_jobs(&rng, 2 + (int)(i % 2), jobs_us[i / 2 % COUNT_OF(jobs_us)],
+                 sleeps_us[i / 2 / COUNT_OF(jobs_us)]);
+        SCRIPT(service, "violations 60000\n"
+                        "verdict 60000 => INCONCLUSIVE\n"
+                        "A offline 0\nB offline 0\nC offline 0\n"
+                        "verdict 60000 => FAIL\n");
+    }
+}
+
+TEST(a_service_without_a_lock_fails_unless_it_may_have_taken_one_for_each_line) {
     FOR_EACH (lines, "A works 0..20000/100\nB works 245..20000/100\n",
               "A works 0..20000/100\nB works 233..20000/100\nC works 266..20000/100\n",
               /* rarely */
               "A works 0..20000/2000\nB works 300..20000/2000\nC works 340..20000/2000\n",
-              /* from the time at which a lock that is never renewed expires */
-              "A works 0..20000/1000\nB works 5500..20000/1000\n") {
+              /* each with gaps beyond the idle timeout */
+              "A works 0..20000/3000\nB works 1000..20000/3000\nC works 2000..20000/3000\n") {
         begin_service(false, 0);
         SCRIPT(service, lines);
-        SCRIPT(service, "verdict 20000 => FAIL\n");
+        SCRIPT(service, "verdict 20000 => INCONCLUSIVE\n"
+                        "A offline 0\nB offline 0\nC offline 0\n"
+                        "verdict 20000 => FAIL\n");
     }
 
     for (uint64_t seed = 1; seed <= 20; seed++) {
@@ -422,25 +469,74 @@ TEST(a_service_without_a_lock_fails) {
             for (long ms = 200L * node; ms < 20000; ms += 100 + (long)rng_below(&rng, 400))
                 add_work(node, WORK_PIECE, text_temp("%ld", ms), "", "");
         }
-        SCRIPT(service, "verdict 20000 => FAIL\n");
+        SCRIPT(service, "A offline 0\nB offline 0\nC offline 0\nverdict 20000 => FAIL\n");
     }
 }
 
-TEST(instances_that_take_turns_without_a_packet_have_no_lock) {
+TEST(a_leader_that_keeps_its_rate_beside_another_fails_unless_that_one_only_started_late) {
+    /* B works from the time at which a lock that is never renewed expires. */
+    begin_service(false, 0);
+    SCRIPT(service, "A works 0..20000/1000\nB works 5500..20000/1000\n"
+                    "verdict 20000 => FAIL\n"
+                    "B connects 5490\n"
+                    "verdict 20000 => INCONCLUSIVE\n");
+}
+
+TEST(a_holder_that_always_won_the_lock_may_take_turns_once_a_fault_slows_it_down) {
+    FOR_EACH (lines, "A works 5200..20000/400\nB works 5400..20000/400\n",
+              "A works 6000..20000/2000\nB works 7000..20000/2000\n") {
+        begin_service(false, OVERLAP_FORBIDDEN_US);
+        SCRIPT(service, "A works 0..5000/100\nA faults 5010\n");
+        SCRIPT(service, lines);
+        SCRIPT(service, "verdict 20000 => INCONCLUSIVE\n");
+    }
+}
+
+TEST(a_holder_that_repeats_its_token_has_not_taken_turns) {
+    begin_service(false, 0);
+    SCRIPT(service, "A works 0..9000/100 =1\nB works 250..9000/100 =2\n"
+                    "violations 9000 => [...]A and B work at the same time[...]\n");
+
+    begin_service(false, OVERLAP_FORBIDDEN_US);
+    for (int i = 1; i < 900; i++)
+        add_work((uint8_t)(i % 2), WORK_PIECE, text_temp("%d", 5 * i), "", text_temp("%d", i));
+    SCRIPT(service, "verdict 5000 => INCONCLUSIVE\n");
+}
+
+TEST(one_proven_overlap_does_not_turn_later_turns_into_a_split_brain) {
+    begin_service(false, 0);
+    SCRIPT(service, "A works 0..5000/100\nA offline 5000\nA works 5100..20000/100\n"
+                    "B works 250..20000/100\n"
+                    "cost 20000 => down 0, split 100\n"
+                    "verdict 20000 => INCONCLUSIVE\n");
+}
+
+TEST(an_overlap_names_the_instance_that_joined_the_work) {
+    begin_service(false, 0);
+    SCRIPT(service, "A works 0..9000/100\nB works 5050\n"
+                    "overlap 9000 => B did a batch while A was working\n");
+
+    begin_service(false, 0);
+    SCRIPT(service,
+           "A works 0..5000/100\nB works 5050..20000/100\nA works 9000\n"
+           "overlap 20000 => A did one more batch after B began to work\n"
+           "A works 9100..12000/100\n"
+           "overlap 20000 => A had stopped, but worked again for 3.0 s after B began to work\n"
+           "incident 20000 => [...]split brain: A had stopped, but worked again[...]\n");
+}
+
+TEST(instances_that_take_turns_without_a_reply_have_no_lock) {
     for (int batch = 1; batch <= 2; batch++) {
         struct rng rng;
         rng_init(&rng, 1);
         begin_service(false, 0);
         take_turns(&rng, batch, 100, true);
-        for (int i = 0; i < count; i++) {
-            if (system_event_kind(&events[i]) == SYSTEM_EVENT_WORK)
-                work_line(&events[i])->is_offline = true;
-        }
+        SCRIPT(service, "A offline 0\nB offline 0\nC offline 0\n");
         SCRIPT(service, "verdict 20000 => FAIL\n");
     }
 }
 
-TEST(instances_that_take_turns_fail_once_their_lines_interleave) {
+TEST(instances_that_take_turns_fail_once_one_works_on_without_replies) {
     struct rng rng;
     rng_init(&rng, 1);
     begin_service(false, 0);
@@ -448,6 +544,7 @@ TEST(instances_that_take_turns_fail_once_their_lines_interleave) {
     SCRIPT(service, "A faults 20000\n"
                     "A works 21000..25000/100\n"
                     "B works 21040..21440/100\n"
+                    "A offline 21100\n"
                     "verdict 25000 => INCONCLUSIVE\n"
                     "B works 21540..25000/100\n"
                     "verdict 25000 => FAIL\n");

@@ -170,7 +170,7 @@ struct work_line {
     char text[WORK_TEXT_BYTES]; /* start of the line */
     char job[WORK_JOB_BYTES];
     char token[EVENT_WORD_BYTES]; /* as printed; parse with text_parse_uint() */
-    bool is_offline;              /* the instance has sent no packet since its previous work line */
+    bool is_offline;              /* the instance has received no data since its previous line */
 };
 static_assert(sizeof(struct work_line) <= EVENT_TEXT_BYTES, "must fit in the event's text");
 #define work_line(event)                                                                           \

@@ -61,6 +61,9 @@ struct work_overlap {
     struct node_set nodes; /* both holders, and any other overlapping instances */
     /* old_holder was paused while working, and the overlap began when it resumed. */
     bool after_pause;
+    /* With --works: old_holder had stopped, and began again only after new_holder had begun. */
+    bool after_stop;
+    bool is_old_holder_offline; /* for some of its lines; see struct work_line */
     int64_t from_us, until_us;
     int64_t length_us; /* 0 if only a single line fell within the other instance's work */
     /* An old holder may keep working with gaps longer than the idle timeout, for example if each
@@ -83,12 +86,13 @@ struct work_lock {
 
     uint8_t last_worker;     /* the instance that printed the last --works or --begins line */
     uint32_t handover_count; /* changes of last_worker before the first fault */
-    uint32_t warm_up_handover_count; /* those before the cadence was learned */
 
     /* With --works.  A turn is a gap in which others worked, but may have held the lock. */
     uint32_t turn_count;
-    int concurrency;     /* the recent evidence that no instance waits for another */
-    int64_t solo_gap_us; /* the longest gap before the first handover, or 0 */
+    bool has_leader;     /* an instance keeps the lock, instead of taking it for each job */
+    int64_t handover_us; /* the last change of last_worker */
+    /* --every if specified.  Otherwise the longest early gap in which nobody else worked, or 0. */
+    int64_t solo_gap_us;
 
     /* The cadence, or how often work is printed, is learned during warm-up (before EVENT_READY).
      * It determines the idle timeout. */
@@ -113,17 +117,21 @@ struct work_lock {
         int64_t held_since_us; /* when the instance presumably acquired the lock */
         bool is_closed;        /* the next line begins a new interval */
         bool after_pause;
-        bool is_offline;      /* as in struct work_line, for its last line */
-        bool is_in_batch;     /* no other instance printed between its last two lines */
-        uint8_t rate_changes; /* a bit for each of its last two gaps that was unlike the previous */
-        uint32_t last_gap_us; /* 0 after a fault, pause or restart */
+        bool is_offline;    /* as in struct work_line, for its last line */
+        bool repeats_token; /* its last two lines have the same fencing token */
+        bool is_in_batch;   /* no other instance printed between its last two lines */
+        /* It cannot have taken the lock again since before the last line of another instance. */
+        bool has_held;
+        uint32_t token_hash;             /* of its last line; 0: none */
+        uint32_t last_gap_us;            /* 0 after a fault, pause or restart */
         int64_t steady_cadence_since_us; /* consecutive gaps have been similar since this time */
     } interval[NODES_MAX];
 };
 
 struct work_instance {
-    int64_t worked_us; /* time of the last --works or --begins line */
-    int64_t ended_us;  /* time of the last --ends line */
+    int64_t worked_us;       /* time of the last --works or --begins line */
+    int64_t ended_us;        /* time of the last --ends line */
+    int64_t first_packet_us; /* 0 if it has sent none */
     int64_t paused_us;
     int64_t resumed_us;
     /* Time of the last start.  If the program exited since then and is restarted, time of that
@@ -214,7 +222,7 @@ struct work_metrics work_metrics_of_lock(const struct work *self, uint8_t lock_i
 static inline bool work_overlap_is_in_flight(const struct work_overlap *self) {
     return self->after_pause && self->length_us == 0;
 }
-/* Returns true if the instances take turns so quickly that their --works lines show neither an
+/* Returns true if the instances take turns, so that their --works lines show neither an
  * overlap nor its absence. */
 bool work_lock_is_undecided(const struct work *self, uint8_t lock_index);
 /* Returns true if the work under a lock consists of discrete jobs with idle time between them.

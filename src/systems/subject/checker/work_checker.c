@@ -82,8 +82,10 @@ static void check_lock_overlaps(struct monitor *monitor, uint8_t lock, int64_t k
     struct system_monitor *checker = system_monitor(monitor);
     checker->reported_sum[lock] = (struct reported_sum){ overlap.number, sum.fault_us };
     /* Waiting can make a holder lose its lock, but cannot give it to everyone at the start. */
-    checker->is_overlap_certain = any_fails || overlap.from_us < work->ready_us ||
-                                  (work->last_fault_us == 0 && work->lock[lock].concurrency > 0);
+    const bool has_excluded_nobody = work->last_fault_us == 0 && !work->lock[lock].has_leader &&
+                                     !work->uses_begin_end && !work->nodes_elect_leader;
+    checker->is_overlap_certain =
+        any_fails || overlap.from_us < work->ready_us || has_excluded_nobody;
     checker->uncounted_us =
         work_metrics_of_lock(work, lock, known_us).split_brain_us - overlap_sum_us(&sum);
 }
@@ -188,7 +190,8 @@ void work_checker_find_unchecked(const struct monitor *monitor, struct unchecked
         .text = "the instances' lines alternate",
         .forbids_pass = true,
         .inconclusive_text = "the instances' lines alternate, and single lines cannot show whether "
-                             "their work overlaps: use --begins and --ends",
+                             "their work overlaps: print a line before and after each job while "
+                             "holding the lock, and match them with --begins and --ends",
     };
 
     const struct work *work = &system_state(&monitor->state)->work;

@@ -256,6 +256,7 @@ static void update_overlap_step(struct incident *self, const struct state *state
         step->term = overlap->number;
         step->other = overlap->new_holder;
         step->custom_flags = (overlap->after_pause ? OVERLAP_AFTER_PAUSE : 0) |
+                             (overlap->after_stop ? OVERLAP_AFTER_STOP : 0) |
                              (work->uses_begin_end ? OVERLAP_FROM_BEGIN_END : 0) |
                              overlap->kind * OVERLAP_KIND_UNIT;
         incident_step_set_text(step, work->lock[overlap->lock_index].name);
@@ -264,6 +265,8 @@ static void update_overlap_step(struct incident *self, const struct state *state
 
     if (step != NULL) {
         step->nodes = overlap->nodes;
+        if (!overlap->after_stop) /* it turned out to be only slow */
+            step->custom_flags &= ~OVERLAP_AFTER_STOP;
         step->amount = work->uses_begin_end ? time_max(overlap->length_us, 1) : overlap->length_us;
     }
 }

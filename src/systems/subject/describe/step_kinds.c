@@ -81,6 +81,8 @@ static void append_overlap(const struct sentence *self) {
                                           .kind = step->custom_flags / OVERLAP_KIND_UNIT,
                                           .after_pause =
                                               (step->custom_flags & OVERLAP_AFTER_PAUSE) != 0,
+                                          .after_stop =
+                                              (step->custom_flags & OVERLAP_AFTER_STOP) != 0,
                                           .length_us = step->amount };
     if (!sentence_is_full(self)) {
         sentence_expand(self, work_overlap_is_in_flight(&overlap) ? "$'s batch is late"

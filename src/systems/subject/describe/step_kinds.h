@@ -51,5 +51,5 @@ extern const struct incident_step_info step_stops_work; /* STEP_DOWN; `text` is 
 /* SPLIT_BRAIN of a service.  `term` is work_overlap.number, `amount` is the overlap's length in
  * microseconds, and `text` is the name of the lock.  custom_flags holds the flags below. */
 extern const struct incident_step_info step_overlap;
-enum { OVERLAP_AFTER_PAUSE = 1, OVERLAP_FROM_BEGIN_END = 2 };
-enum { OVERLAP_KIND_UNIT = 4 }; /* enum overlap_kind is stored in the bits above the flags */
+enum { OVERLAP_AFTER_PAUSE = 1, OVERLAP_FROM_BEGIN_END = 2, OVERLAP_AFTER_STOP = 4 };
+enum { OVERLAP_KIND_UNIT = 8 }; /* enum overlap_kind is stored in the bits above the flags */

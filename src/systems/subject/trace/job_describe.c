@@ -53,9 +53,9 @@ static void append_skipped(const struct job_skip *self, struct text *out) {
 
 void job_skip_describe(const struct job_skip *self, struct text *out) {
     static const char *const exemptions[EXEMPTION_KIND_COUNT] = {
-        [EXEMPTION_STORE] = "the store was unreachable",
+        [EXEMPTION_STORE] = "a node of the store had a fault",
         [EXEMPTION_CLOCK] = "a clock was stepped",
-        [EXEMPTION_HOLDER] = "its node was killed, crashed, paused or partitioned",
+        [EXEMPTION_HOLDER] = "an instance that could have run it was down, paused or cut off",
     };
 
     append_skipped(self, out);
@@ -95,9 +95,6 @@ static void describe_job_group_advice(const struct work *work, struct text *out)
     for (uint8_t i = 0; i < work->lock_count && !work->nodes_elect_leader; i++)
         is_alternating |= work->lock[i].handover_count >= HANDOVERS_MIN;
 
-    if (is_alternating && !work->uses_begin_end && work->every_us == 0 && work->overlap_count > 0)
-        text_append(out, "If a lock is held only briefly around each line, single lines cannot "
-                         "show it: use --begins and --ends.\n");
     if (is_alternating || work->every_us > 0 ||
         (!work->nodes_elect_leader && work_lock_is_intermittent(work, 0)))
         text_appendf(out,

@@ -5,17 +5,19 @@
  * line that ends the gap.  So even a very quick handover is not an overlap, and a blocked instance
  * does not count as working even if it believes that it holds the lock.
  *
- * The other's lines may also be a turn: the lock was passed to it and back within the gap.  A turn
- * is no overlap, but it is no proof of a lock either.  See is_turn() and weigh_handover().
+ * The other's lines may also be a turn: the lock was passed to it and back within the gap.  A job
+ * can be arbitrarily short, so the distance between two lines never rules that out.  Such a gap is
+ * an overlap only if the instance cannot have taken the lock again; see holds_throughout().  A turn
+ * is no overlap, but it is no proof of a lock either.
  *
  * A fault can make the gaps exceed the idle timeout.  Instances still overlap if their lines
  * interleave while each keeps a steady cadence.
  */
 #include "systems/subject/trace/work.h"
 
-#include <stdlib.h>
 #include <string.h>
 
+#include "core/base/hash.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -34,17 +36,11 @@
 #define LEARN_MIN_US (2 * US_PER_S)
 #define FIRST_JOBS_US                                                                              \
     (15 * US_PER_S) /* until then, apparently continuous work may turn out to be jobs */
-/* A lock that is held for one line of work is assumed to keep lines at least this far apart. */
-#define CLOSE_LINES_US (50 * US_PER_MS)
-#define COINCIDENT_LINES_US (15 * US_PER_MS)
 enum {
-    /* Of work_lock.concurrency: a close or offline line adds this much, and any other handover
-       takes 1. */
-    CLOSE_LINE_WEIGHT = 6,
-    CONCURRENCY_PROVEN = 15,
-    CONCURRENCY_MAX = 24,
     TURNS_MIN = 3, /* fewer turns may be handovers that a fault caused */
     LEARN_GAPS = 2,
+    LEADER_GAPS = 5,        /* an instance that takes turns rarely has this many in a row */
+    LEADER_PERIODS = 2,     /* the same, if --every says how often the others would work */
     SIMILAR_GAP_FACTOR = 3, /* maximum ratio between two gaps of a steady cadence */
 };
 
@@ -128,8 +124,6 @@ static bool is_cadence_known(const struct work *self, const struct work_lock *lo
                              int64_t now_us) {
     const int64_t seen_us = now_us - lock->first_us;
     const bool is_at_work = !set_is_empty(active_instances(self, lock));
-    if (lock->concurrency > 0 && lock->concurrency < CONCURRENCY_PROVEN && seen_us < FIRST_JOBS_US)
-        return false; /* or a missing lock would be blamed on the first fault */
     if (is_cadence_configured(self))
         return true;
     if (seen_us < time_max(LEARN_MIN_US, 2 * lock->max_normal_gap_us))
@@ -204,15 +198,17 @@ static void update_longest(struct work_overlap *worst, const struct work_overlap
 static void begin_overlap(struct work *self, struct work_lock *lock, uint8_t one, uint8_t other,
                           int64_t from_us) {
     const bool one_is_old = lock->interval[one].held_since_us < lock->interval[other].held_since_us;
-    const uint8_t old_holder = one_is_old ? one : other;
+    const uint8_t old_holder = one_is_old ? one : other, new_holder = one_is_old ? other : one;
     lock->overlap = (struct work_overlap){
         .number = ++self->overlap_count,
         .lock_index = (uint8_t)(lock - self->lock),
         .old_holder = old_holder,
-        .new_holder = one_is_old ? other : one,
+        .new_holder = new_holder,
         .nodes = set_with(set_of(one), other),
         .after_pause = lock->interval[old_holder].after_pause &&
                        lock->interval[old_holder].first_us >= from_us,
+        .after_stop = !self->uses_begin_end && lock->interval[old_holder].first_us >
+                                                   lock->interval[new_holder].held_since_us,
         .from_us = from_us,
         .until_us = from_us,
     };
@@ -225,6 +221,8 @@ static void extend_overlap(const struct work *self, struct work_lock *lock, int6
     struct work_overlap *overlap = &lock->overlap;
     const int64_t more_us = time_max(until_us - time_max(from_us, overlap->until_us), 0);
     overlap->length_us += more_us;
+    overlap->after_stop &= !overlap->has_slow_holder;
+    overlap->is_old_holder_offline |= lock->interval[overlap->old_holder].is_offline;
     overlap->until_us = time_max(overlap->until_us, until_us);
     lock->split_brain_us += more_us;
     overlap_sum_extend(&lock->overlap_sum, overlap->length_us, overlap->until_us,
@@ -305,10 +303,6 @@ static void begin_interval(const struct work *self, struct work_lock *lock, uint
     interval->is_closed = false;
 }
 
-static bool is_same_rate(int64_t gap_us, int64_t other_gap_us) {
-    return 6 * llabs(gap_us - other_gap_us) < gap_us;
-}
-
 static void track_cadence(const struct work *self, struct work_lock *lock, uint8_t node,
                           int64_t t_us) {
     struct work_interval *interval = &lock->interval[node];
@@ -326,9 +320,6 @@ static void track_cadence(const struct work *self, struct work_lock *lock, uint8
     if (gap_us > longest_similar_gap_us(interval->last_gap_us) ||
         interval->last_gap_us > longest_similar_gap_us(gap_us))
         interval->steady_cadence_since_us = interval->last_us;
-    const bool has_changed =
-        interval->last_gap_us > 0 && !is_same_rate(gap_us, interval->last_gap_us);
-    interval->rate_changes = (interval->rate_changes << 1 | has_changed) & 3;
     interval->last_gap_us = (uint32_t)gap_us;
 }
 
@@ -343,15 +334,14 @@ static bool has_slow_cadence(const struct work *self, const struct work_lock *lo
 /* Counts the overlaps between a slow instance that has just printed a line and other slow
  * instances. */
 static void add_slow_overlaps(struct work *self, struct work_lock *lock, uint8_t node) {
-    const bool is_alternating =
-        work_is_scheduled(self) || (!self->nodes_elect_leader && lock->handover_count > 0);
-    if (is_alternating || !lock->is_cadence_learned || !has_slow_cadence(self, lock, node))
+    if (work_is_scheduled(self) || !lock->is_cadence_learned || !has_slow_cadence(self, lock, node))
         return;
 
     struct work_overlap *overlap = &lock->overlap;
     for (uint8_t other = 0; other < NODES_MAX; other++) {
         struct work_interval *interval = &lock->interval[node], *peer = &lock->interval[other];
         if (other == node || !has_slow_cadence(self, lock, other) ||
+            (!interval->has_held && !peer->has_held) ||
             peer->last_us < interval->last_us - interval->last_gap_us)
             continue;
 
@@ -375,56 +365,70 @@ static bool is_much_longer(int64_t gap_us, int64_t usual_us) {
     return 2 * gap_us > 3 * usual_us;
 }
 
-/* Returns true if the lock may be passed on for each line, because no instance kept it during the
- * warm-up. */
-static bool may_pass_each_line(const struct work *self, const struct work_lock *lock) {
-    return !self->nodes_elect_leader && !work_is_scheduled(self) &&
-           (!lock->is_cadence_learned || lock->warm_up_handover_count >= 2);
+/* Returns true if nobody else working for length_us means that the others were kept out. */
+static bool shows_exclusion(const struct work *self, const struct work_lock *lock,
+                            int64_t length_us) {
+    const int gaps = self->every_us > 0 ? LEADER_PERIODS : LEADER_GAPS;
+    return lock->solo_gap_us > 0 && length_us >= time_max(LEARN_MIN_US, gaps * lock->solo_gap_us);
 }
 
-/* Returns true if `own` printed several lines in a row, and then stopped for gap_us while `other`
- * did the same.  A holder that only a fault has displaced may always have printed in bursts.
- * Without a packet, no lock was taken again. */
+/* Learns whether the lock has a leader, from a line of `node` at t_us.  It has one if an instance
+ * worked alone for many gaps although `node` was already competing. */
+static void detect_leader(const struct work *self, struct work_lock *lock, uint8_t node,
+                          int64_t t_us) {
+    if (lock->last_worker == node) {
+        const bool is_rate_known = self->every_us > 0 || self->last_fault_us > 0 ||
+                                   lock->has_leader ||
+                                   (lock->is_cadence_learned &&
+                                    shows_exclusion(self, lock, lock->last_us - lock->handover_us));
+        if (!is_rate_known)
+            lock->solo_gap_us = time_max(lock->solo_gap_us, t_us - lock->last_us);
+        return;
+    }
+
+    /* With --every, one job in each period is as good, whoever runs it. */
+    const int64_t since_us = time_max(self->every_us > 0 ? lock->first_us : lock->handover_us,
+                                      self->instance[node].first_packet_us);
+    lock->handover_us = t_us;
+    if (lock->turn_count == 0)
+        lock->has_leader |= shows_exclusion(self, lock, t_us - since_us);
+    else if (lock->turn_count >= TURNS_MIN && self->last_fault_us == 0)
+        lock->has_leader = false; /* it was only lucky */
+}
+
+/* Returns true if `own` cannot have passed the lock on and taken it again in a gap of gap_us.  That
+ * takes a reply from the store and yields a new token.  A leader kept all others out at its usual
+ * rate, so it would also have had to wait. */
+static bool holds_throughout(const struct work *self, const struct work_lock *lock,
+                             const struct work_interval *own, int64_t gap_us) {
+    return own->is_offline || own->repeats_token || self->nodes_elect_leader ||
+           (lock->has_leader && !is_much_longer(gap_us, lock->solo_gap_us));
+}
+
+/* Returns true if the lines of `other` in a gap of `own` may be a turn. */
 static bool is_turn(const struct work *self, const struct work_lock *lock,
                     const struct work_interval *own, const struct work_interval *other,
                     int64_t gap_us) {
+    if (own->is_offline || own->repeats_token)
+        return false;
+
+    /* Each printed several lines in a row.  A holder that only a fault has displaced may always
+     * have printed in bursts. */
     const bool was_displaced = self->last_fault_us > 0 && lock->handover_count == 0;
-    return !own->is_offline && own->is_in_batch && other->is_in_batch &&
-           (!was_displaced || is_much_longer(gap_us, lock->max_normal_gap_us));
-}
+    if (own->is_in_batch && other->is_in_batch &&
+        (!was_displaced || is_much_longer(gap_us, lock->max_normal_gap_us)))
+        return true;
 
-/* Weighs a line at t_us that follows the line of another instance.  Under a lock, an instance waits
- * for the other's work, so their lines keep a distance.  Without one, lines at random times soon
- * almost coincide.  Lines at a fixed rate never may, but they keep the rate of a single instance.
- */
-static void weigh_handover(struct work_lock *lock, const struct work_interval *own, int64_t t_us,
-                           bool is_turn) {
-    const int64_t gap_us = t_us - own->last_us, distance_us = t_us - lock->last_us;
-    const bool keeps_rate = own->rate_changes == 0 && is_same_rate(gap_us, own->last_gap_us) &&
-                            (lock->solo_gap_us == 0 || !is_much_longer(gap_us, lock->solo_gap_us));
-
-    if (!is_turn && distance_us < COINCIDENT_LINES_US)
-        lock->concurrency += 2 * CLOSE_LINE_WEIGHT;
-    else if (own->is_offline || (!is_turn && keeps_rate && distance_us < CLOSE_LINES_US))
-        lock->concurrency += CLOSE_LINE_WEIGHT;
-    else
-        lock->concurrency--;
-    lock->concurrency = (int)time_min(time_max(lock->concurrency, 0), CONCURRENCY_MAX);
+    /* If `other` has held the lock since before the gap, then `own` is only slow. */
+    return !own->has_held && !other->has_held;
 }
 
 /* Counts the lines of others in the gap that `node` ends at t_us, as overlaps or as a turn. */
 static void check_gap(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
     const struct work_interval *own = &lock->interval[node];
     const int64_t gap_us = t_us - own->last_us;
-    if (lock->last_worker == node || (self->every_us > 0 && is_much_longer(gap_us, self->every_us)))
+    if (self->every_us > 0 && is_much_longer(gap_us, self->every_us))
         return;
-
-    const bool needs_proof = may_pass_each_line(self, lock);
-    if (needs_proof)
-        weigh_handover(lock, own, t_us,
-                       is_turn(self, lock, own, &lock->interval[lock->last_worker], gap_us));
-    if (lock->concurrency >= CONCURRENCY_PROVEN && self->last_fault_us == 0)
-        lock->turn_count = 0; /* they were no turns after all */
 
     bool has_turn = false;
     for (uint8_t i = 0; i < NODES_MAX; i++) {
@@ -432,8 +436,7 @@ static void check_gap(struct work *self, struct work_lock *lock, uint8_t node, i
         if (i == node || other->last_us <= own->last_us)
             continue;
 
-        if (is_turn(self, lock, own, other, gap_us) ||
-            (needs_proof && lock->concurrency < CONCURRENCY_PROVEN))
+        if (is_turn(self, lock, own, other, gap_us))
             has_turn = true;
         else
             add_overlap(self, lock, node, i, time_max(own->last_us, other->first_us),
@@ -443,6 +446,27 @@ static void check_gap(struct work *self, struct work_lock *lock, uint8_t node, i
     lock->turn_count += has_turn;
 }
 
+/* Returns true if a gap beyond the idle timeout is a turn.  Several lines in a row show who works
+ * during them, but a single line shows nothing, however long the turns are. */
+static bool is_slow_turn(const struct work *self, const struct work_lock *lock,
+                         const struct work_interval *own) {
+    const struct work_interval *other = &lock->interval[lock->last_worker];
+    return !work_is_scheduled(self) && !own->is_closed && self->last_fault_us < own->last_us &&
+           !other->is_in_batch && !own->has_held && !other->has_held;
+}
+
+/* Records what a line says about the gap before it. */
+static void read_evidence(struct work_lock *lock, uint8_t node, const struct work_line *line) {
+    struct work_interval *own = &lock->interval[node];
+    const uint32_t token_hash = line->token[0] != '\0' ? (uint32_t)hash_string(line->token) : 0;
+    /* A token that all instances share is wrong, but says nothing about the lock. */
+    own->repeats_token =
+        token_hash != 0 && token_hash == own->token_hash &&
+        (lock->last_worker == node || token_hash != lock->interval[lock->last_worker].token_hash);
+    own->token_hash = token_hash;
+    own->is_offline = line->is_offline;
+}
+
 /* Call before lock->last_worker is set to `node`. */
 static void on_work_line(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
     struct work_interval *current = &lock->interval[node];
@@ -450,10 +474,14 @@ static void on_work_line(struct work *self, struct work_lock *lock, uint8_t node
         lock->interval[other].is_closed |= other != node;
 
     const bool continues = continues_interval(self, lock, node, t_us);
-    if (continues)
+    const bool follows_other = lock->last_worker != node && lock->last_worker != NODE_NONE;
+    detect_leader(self, lock, node, t_us);
+    current->has_held = !current->is_closed && (follows_other || current->has_held) &&
+                        holds_throughout(self, lock, current, t_us - current->last_us);
+    if (follows_other && continues)
         check_gap(self, lock, node, t_us);
-    if (lock->last_worker == node && lock->warm_up_handover_count == 0)
-        lock->solo_gap_us = time_max(lock->solo_gap_us, t_us - current->last_us);
+    else if (follows_other)
+        lock->turn_count += is_slow_turn(self, lock, current);
 
     track_cadence(self, lock, node, t_us);
     if (!continues)
@@ -592,6 +620,7 @@ static struct work_lock *find_or_add_lock(struct work *self, const char *name, i
     *lock = (struct work_lock){ .first_us = t_us, .last_us = t_us, .summed_until_us = t_us };
     lock->is_cadence_learned = self->ready_us != TIME_NEVER && is_cadence_configured(self);
     lock->max_normal_gap_us = self->every_us;
+    lock->solo_gap_us = self->every_us;
     lock->last_worker = NODE_NONE;
     text_copy(lock->name, sizeof lock->name, name);
     for (uint8_t i = 0; i < NODES_MAX; i++)
@@ -630,7 +659,6 @@ static void set_worker(const struct work *self, struct work_lock *lock, uint8_t 
                        int64_t t_us) {
     const bool is_handover = lock->last_worker != node && lock->last_worker != NODE_NONE;
     lock->handover_count += is_handover && self->last_fault_us == 0;
-    lock->warm_up_handover_count += is_handover && !lock->is_cadence_learned;
     if (self->uses_begin_end) {
         learn_period(self, lock, t_us);
         lock->begin_count++;
@@ -658,9 +686,11 @@ static void on_line(struct work *self, const struct event *event) {
     if (self->nodes_elect_leader && self->ready_us == TIME_NEVER)
         skip_first_election(self, lock, t_us);
 
-    lock->interval[event->node].is_offline = work_line(event)->is_offline;
-    if (!self->uses_begin_end)
+    if (!self->uses_begin_end) {
+        read_evidence(lock, event->node, work_line(event));
         on_work_line(self, lock, event->node, time_max(t_us, lock->last_us));
+    }
+
     set_worker(self, lock, event->node, t_us);
     if (self->uses_begin_end)
         on_begin(self, lock, event, t_us);
@@ -748,6 +778,10 @@ void work_handle_event(struct work *self, const struct event *event) {
     case EVENT_CUSTOM:
         on_system_event(self, event);
         break;
+    case EVENT_SEND:
+        if (instance->first_packet_us == 0)
+            instance->first_packet_us = event->t_us;
+        break;
     case EVENT_START:
         instance->started_us = event->t_us;
         self->running = set_with(self->running, event->node);
@@ -792,7 +826,7 @@ struct node_set work_leaders(const struct work *self, int64_t now_us) {
 
     const struct work_lock *lock = &self->lock[0];
     const struct node_set workers = work_workers(self, 0, now_us);
-    if (work_lock_is_undecided(self, 0) && lock->concurrency < CONCURRENCY_PROVEN)
+    if (work_lock_is_undecided(self, 0) && set_is_empty(work_split_brain_nodes(self, now_us)))
         return set_intersect(workers, set_of(lock->last_worker));
     if (!work_is_scheduled(self))
         return workers;

@@ -66,6 +66,13 @@ void work_describe_overlap_by_lock_name(const struct work_overlap *self, const c
         return;
     }
 
+    if (self->length_us == 0 && !uses_begin_end && !self->after_pause && !self->after_stop) {
+        text_appendf(out, "%s did a batch while %s was working", node_name(self->new_holder),
+                     old_holder);
+        work_describe_lock(lock_name, out);
+        return;
+    }
+
     if (work_overlap_is_in_flight(self) && !uses_begin_end)
         text_appendf(out, "%s finished the batch that was in flight when it was paused,",
                      old_holder);
@@ -76,6 +83,8 @@ void work_describe_overlap_by_lock_name(const struct work_overlap *self, const c
                      self->after_pause ? "resumed and " : "", length.data);
     else if (self->after_pause)
         text_appendf(out, "%s resumed and continued to work for %s", old_holder, length.data);
+    else if (self->after_stop)
+        text_appendf(out, "%s had stopped, but worked again for %s", old_holder, length.data);
     else
         text_appendf(out, "%s continued to work for %s", old_holder, length.data);
 
