@@ -122,7 +122,9 @@ static void query(const char *query_name, int64_t t_us, struct text *out) {
         text_appendf(
             out, "down %s%s%s, split %s%s", summary.is_upper_bound ? "<" : "",
             ms_of(summary.downtime_us).data, summary.is_ongoing[SUMMARY_DOWNTIME] ? "+" : "",
-            ms_of(summary.split_brain_us).data, summary.is_ongoing[SUMMARY_SPLIT_BRAIN] ? "+" : "");
+            summary.split_brain_us == SUMMARY_UNMEASURED ? "unknown"
+                                                         : ms_of(summary.split_brain_us).data,
+            summary.is_ongoing[SUMMARY_SPLIT_BRAIN] ? "+" : "");
     } else if (text_equal(query_name, "overlap") && worst.number > 0) {
         work_describe_overlap(work, &worst, out);
     } else if (text_equal(query_name, "workers")) {
@@ -361,7 +363,7 @@ TEST(instances_that_took_turns_before_the_fault_may_continue_to_do_so) {
     begin_service(false, 0);
     SCRIPT(service, "A works 0..20000/3000\nB works 1000..20000/3000\nC works 2000..20000/3000\n"
                     "A faults 5010\n"
-                    "cost 20000 => down <1000, split 0\n");
+                    "cost 20000 => down <1000, split unknown\n");
 }
 
 /* Three instances hold a lock for `batch` lines of item_ms each, and then sleep for 100 to 500 ms,
@@ -388,7 +390,7 @@ TEST(a_lock_per_batch_or_item_is_inconclusive_and_no_split_brain) {
         begin_service(false, OVERLAP_FORBIDDEN_US);
         take_turns(&rng, 1 + i % 2, i / 2 % 2 == 0 ? 100 : 50, i / 4 % 2 == 0);
         SCRIPT(service, "violations 20000\n"
-                        "cost 20000 => [...]split 0\n"
+                        "cost 20000 => [...]split unknown\n"
                         "verdict 20000 => INCONCLUSIVE\n");
     }
 }

@@ -68,6 +68,11 @@ static void measure(struct summary *self, const struct state *state, int64_t now
     if (self->is_upper_bound)
         self->downtime_us = gap_us;
 
+    for (uint8_t lock = 0; lock < work->lock_count; lock++) {
+        if (work->overlap_count == 0 && work_lock_is_undecided(work, lock))
+            self->split_brain_us = SUMMARY_UNMEASURED;
+    }
+
     /* Roles derived from work are not leadership claims; they only lag behind the work. */
     if (system_state(state)->has_roles_by_work)
         self->claim_overlap_us = 0;
