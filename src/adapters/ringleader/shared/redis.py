@@ -169,7 +169,7 @@ class RedisBase(System):
         return f"Redis {info['redis_version']}"
 
     def _default_password(self) -> str:
-        """Returns the default user's password, unless it is hashed. Its ACL overrides requirepass."""
+        """Returns the default user's password, unless it is hashed. An ACL beats requirepass."""
         users = (line.words for line in self.user_config if line.name == "user")
         rules = next((words[1:] for words in users if words[0] == "default"), None)
         if rules is None:

@@ -55,7 +55,7 @@ void job_skip_describe(const struct job_skip *self, struct text *out) {
     static const char *const exemptions[EXEMPTION_KIND_COUNT] = {
         [EXEMPTION_STORE] = "a node of the store had a fault",
         [EXEMPTION_CLOCK] = "a clock was stepped",
-        [EXEMPTION_HOLDER] = "an instance that could have run it was down, paused or cut off",
+        [EXEMPTION_HOLDER] = "an instance that could have run it was down, paused or partitioned",
     };
 
     append_skipped(self, out);
