@@ -51,7 +51,7 @@ static enum err read_first_line(struct lines *self, struct err_info *info) {
         if (has_text && c == '\n')
             break;
 
-        has_text |= c != '\n' && c != '\r' && c != '{';
+        has_text |= strchr("{ \t\r\n" BYTE_ORDER_MARK, c) == NULL;
     }
 
     return err;
@@ -65,7 +65,7 @@ static bool has_results(const char *text, size_t bytes) {
         return false;
 
     /* A JSON formatter may have put blanks or other members before the key. */
-    const char *mark = text[0] == '{' ? "\"" RESULTS_KEY "\":" : RESULTS_BEGIN;
+    static const char mark[] = "\"" RESULTS_KEY "\"";
     return (bytes >= strlen(progress) && memcmp(text, progress, strlen(progress)) == 0) ||
            memmem(text, bytes, mark, strlen(mark)) != NULL;
 }
