@@ -1,22 +1,18 @@
 /* Collects one result per shard, and merges them once all files are read. */
 #include "campaign/shards.h"
 
-#include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "campaign/results.h"
 #include "campaign/results_json.h"
+#include "campaign/results_scanner.h"
 #include "core/base/error.h"
-#include "core/base/json.h"
 #include "core/base/range.h"
 #include "core/base/text.h"
 #include "runtime/io/lines.h"
 #include "runtime/io/print.h"
-#include "runtime/io/file_type.h"
-#include "runtime/threads/buffer.h"
 #include "runtime/threads/memory.h"
 
 enum { LINE_BYTES_MAX = 1 << 30, MISSING_LISTED_MAX = 40 };
@@ -146,69 +142,29 @@ static enum err read_shard(struct shards *self, const char *object, const char *
     return err;
 }
 
-/* Returns the results object at the end of a line, or NULL.  A log prefix or truncated results may
- * precede it. */
-static const char *find_results(const char *line, const char *end) {
-    const char *last = NULL;
-    for (const char *at = line;
-         (at = memmem(at, (size_t)(end - at), RESULTS_BEGIN, strlen(RESULTS_BEGIN))) != NULL; at++)
-        last = at;
-
-    size_t error_offset;
-    return last != NULL && json_validate(last, (size_t)(end - last), &error_offset) ? last : NULL;
-}
-
-/* Collects in *joined the lines of a pretty-printed object whose outer braces are not indented.  If
- * `line` completes a results object, returns that object, which is valid until the next call.
- * Otherwise returns NULL. */
-static const char *join_line(struct buffer *joined, const char *line, const char *end) {
-    const char first = *line;
-    if (first == '{')
-        joined->end = 0;
-    else if (joined->end == 0)
-        return NULL;
-
-    while (line < end && isspace((unsigned char)*line))
-        line++;
-    while (line < end && isspace((unsigned char)end[-1]))
-        end--;
-    buffer_add(joined, line, (size_t)(end - line));
-
-    size_t error_offset;
-    const bool is_results = (first == '{' || first == '}') &&
-                            json_validate(joined->data, joined->end, &error_offset) &&
-                            json_find(joined->data, RESULTS_KEY) != NULL;
-    if (first == '}' || is_results)
-        joined->end = 0;
-    return is_results ? joined->data : NULL;
-}
-
 enum err shards_read(struct shards *self, struct lines *file, struct err_info *info) {
-    struct buffer joined = {};
-    const char *line;
-    size_t bytes;
+    struct results_scanner scanner = { .file = file };
+    const char *object;
     bool has_any = false;
     enum err err;
 
     file->line_bytes_max = LINE_BYTES_MAX;
-    while ((err = lines_next(file, &line, &bytes, info)) == ERR_NONE && bytes > 0) {
-        const char *object = find_results(line, line + bytes);
-        if (object == NULL)
-            object = join_line(&joined, line, line + bytes);
-        if (object != NULL) {
-            has_any = true;
-            err = read_shard(self, object, file->path, info);
-        }
+    while ((err = results_scanner_next(&scanner, &object, info)) == ERR_NONE && object != NULL) {
+        has_any = true;
+        err = read_shard(self, object, file->path, info);
+        if (err == ERR_USAGE)
+            err = results_scanner_error(&scanner, info->text, info);
         if (err != ERR_NONE)
             break;
     }
 
-    free(joined.data);
+    results_scanner_free(&scanner);
     if (err == ERR_NONE && !has_any) {
-        print(stderr, "ringleader: %s has no complete line of results\n", file->path);
+        if (!scanner.has_truncated)
+            print(stderr, "ringleader: %s has no complete line of results\n", file->path);
         self->empty_path = file->path;
     }
-    return err == ERR_USAGE ? lines_error(file, 1, info->text, info) : err;
+    return err;
 }
 
 const char *shards_take(struct shards *self, struct results *out) {
