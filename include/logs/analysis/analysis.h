@@ -20,4 +20,7 @@ struct analysis_options {
 enum err analysis_new(struct analysis **out, const struct facts *facts,
                       const struct analysis_options *options, struct err_info *info);
 
+/* Returns false if some file was not read in full, so that findings may be missing. */
+bool analysis_is_complete(const struct analysis *self);
+
 void analysis_free(struct analysis *self); /* NULL is allowed */

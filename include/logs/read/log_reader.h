@@ -25,6 +25,9 @@ bool log_reader_has_system(const struct log_reader *self, const char *system);
 /* Returns ERR_TRACE if none of the inputs was a log.  Call after reading. */
 enum err log_reader_check_has_logs(const struct log_reader *self, struct err_info *info);
 
+/* Prints on stderr each file that was not read in full, for when there is no report to name it. */
+void log_reader_print_unread(const struct log_reader *self);
+
 /* Returns the facts (the lines that matched a rule) of all inputs.  The
  * result may contain no logs, and lives as long as the reader.  Call once, after all inputs have
  * ended. */

@@ -127,7 +127,9 @@ static int describe_logs(const struct analysis *analysis, const struct options *
         return code;
 
     print_analysis(analysis, options);
-    return output.report.path_count > 0 ? write_analysis_report(analysis, &output.report) : code;
+    return exit_code_most_severe(
+        output.report.path_count > 0 ? write_analysis_report(analysis, &output.report) : code,
+        analysis_is_complete(analysis) ? EXIT_PASS : EXIT_INCONCLUSIVE);
 }
 
 /* ---- traces ---- */

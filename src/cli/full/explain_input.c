@@ -214,7 +214,10 @@ static enum err read_logs(struct explain_input *self, const struct explain_reque
     if (err != ERR_NONE)
         return err;
 
-    return analysis_new(&self->analysis, log_reader_finish(self->reader), &request->analysis, info);
+    err = analysis_new(&self->analysis, log_reader_finish(self->reader), &request->analysis, info);
+    if (err != ERR_NONE)
+        log_reader_print_unread(self->reader);
+    return err;
 }
 
 /* ---- all input types ---- */

@@ -47,6 +47,10 @@ enum err analysis_new(struct analysis **out, const struct facts *facts,
     return run_steps(*out, options, info);
 }
 
+bool analysis_is_complete(const struct analysis *self) {
+    return self->facts->unread_count == 0;
+}
+
 void analysis_free(struct analysis *self) {
     if (self == NULL)
         return;

@@ -110,6 +110,13 @@ struct log {
     struct time_jump largest_jump; /* valid if backward_jumps > 0 */
 };
 
+/* A file that may hold log lines which were not read. */
+struct unread_file {
+    const char *path;
+    const char *reason;           /* follows the path in a message */
+    const char *recovery_command; /* a shell command that may recover more, or "" */
+};
+
 struct facts {
     struct log *logs; /* in command-line order; the files of a rotated log oldest first */
     size_t log_count;
@@ -118,9 +125,9 @@ struct facts {
     uint64_t damaged_lines;           /* lines that are truncated, too long or not text */
     const char *const *skipped_paths; /* files in a directory that are not logs */
     size_t skipped_count;
-    const char *skip_reason;        /* for the first skipped file; follows its name in a message */
-    size_t broken_count;            /* archives that could not be fully decompressed */
-    const char *broken_path;        /* the first such archive */
-    uint64_t broken_line_no;        /* its last readable line */
-    const char *broken_member_path; /* instead, for a tar or zip archive: the last member found */
+    const char *skip_reason; /* for the first skipped file; follows its name in a message */
+    size_t rejected_count; /* the skipped files, and those of which nothing could be read */
+    size_t broken_count;     /* archives that could not be fully decompressed */
+    const struct unread_file *unread; /* a file may appear with several reasons */
+    size_t unread_count;
 };

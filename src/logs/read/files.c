@@ -24,8 +24,11 @@
  * directory or an archive. */
 #define TRACE_START "{\"type\":\"header\",\"v\":"
 
-/* Extensions of notes, tables and configuration files that are often stored next to logs. */
-#define OTHER_EXTENSIONS "md csv tsv html yml yaml toml ini conf cfg py sh ring logs "
+/* Extensions of notes, pictures and configuration files that are often stored next to logs. */
+#define OTHER_EXTENSIONS "md html yml yaml toml ini conf cfg py sh ring logs png jpg pdf rdb "
+/* Extensions of tables, some of which are exported logs. */
+#define TABLE_EXTENSIONS "csv tsv "
+#define PACKED_EXTENSIONS "tar tgz txz tbz2 tzst zip gz xz bz2 zst "
 
 enum {
     MEMBERS_MAX = 10000,      /* of all archives together */
@@ -41,26 +44,62 @@ static bool has_extension(const char *path, const char *extensions) {
     return dot != NULL && slice_in_list(slice_of(dot + 1), extensions);
 }
 
-/* ---- files that are not logs ----------------------------------------------------------------- */
+static bool is_named_like_log(const char *path) {
+    const char *slash = strrchr(path, '/'), *name = slash != NULL ? slash + 1 : path;
+    return strstr(name, ".log") != NULL || text_starts_with(name, "syslog") ||
+           text_starts_with(name, "messages") || has_extension(name, PACKED_EXTENSIONS);
+}
 
-/* Rejects the input.  `reason` is copied, and follows the input's name in a message. */
+/* ---- files that are not read ----------------------------------------------------------------- */
+
+/* Rejects an input that is known not to be a log.  `reason` is copied, and follows the input's name
+ * in a message. */
 static enum err reject(struct log_input *input, const char *reason, struct err_info *info) {
     input->rejection_reason = pool_intern(&input->reader->pool, slice_of(reason));
     return err_describe(info, ERR_TRACE, "%s %s", text_excerpt(input->path, 300), reason);
 }
 
-/* Records that `path` is not a log, with the reason, for the report. */
-static enum err skip(struct log_reader *self, const char *path, const char *reason) {
+/* Like reject(), for an input that may hold logs. */
+static enum err reject_unread(struct log_input *input, const char *reason, struct err_info *info) {
+    log_input_add_unread(input, reason, "");
+    return reject(input, reason, info);
+}
+
+/* Records for the report that `path` is not opened, and why. */
+static enum err skip(struct log_reader *self, const char *path, const char *reason,
+                     bool may_hold_logs) {
     struct log_input *input = log_input_open(self, path);
     input->rejection_reason = reason;
     input->has_ended = true;
+    if (may_hold_logs)
+        log_input_add_unread(input, reason, "");
     return ERR_NONE;
 }
 
-/* Returns the error for a failure, which may be NULL.  Damage is no error, but rejects an input
- * that has no data. */
+/* Appends the command that may get more out of a damaged file of this format than stream.c does.
+ * There is none for gzip, of which zlib yields every byte up to the damage. */
+static void append_recovery_command(const struct log_input *input, const char *format,
+                                    struct text *out) {
+    const bool is_tar = text_equal(format, "tar"), is_zip = text_equal(format, "zip");
+    /* A member of an archive, or a pipe, has no path that a shell can open. */
+    const bool has_path = input->inode != 0;
+    if (text_equal(format, "gzip") || ((is_tar || is_zip) && !has_path))
+        return;
+
+    struct text file = text_local(MEMBER_PATH_BYTES);
+    text_append_shell_path(&file, has_path ? input->path : "FILE");
+    if (is_tar)
+        text_appendf(out, "tar -xkf %s", file.data);
+    else if (is_zip)
+        text_appendf(out, "zip -FF %s --out %s.recovered.zip", file.data, file.data);
+    else
+        text_appendf(out, "%s -dc %s > %s.recovered", format, file.data, file.data);
+}
+
+/* Returns the error for a failure, which may be NULL.  Damage is no error.  `extent` says how far
+ * the input was read, as in "to line 7", or is NULL if it has no data. */
 static enum err check_failure(struct log_input *input, const struct stream_failure *failure,
-                              bool has_data, struct err_info *info) {
+                              const char *extent, struct err_info *info) {
     if (failure == NULL)
         return ERR_NONE;
 
@@ -72,24 +111,31 @@ static enum err check_failure(struct log_input *input, const struct stream_failu
         return err_describe(info, ERR_READ, "cannot unpack %s without libarchive: %s", path,
                             failure->detail);
     case STREAM_TOO_LARGE:
-        return reject(input,
-                      text_temp("needs more than %d MiB of memory to decompress; if you trust "
-                                "the file, decompress it first",
-                                STREAM_WINDOW_MIB_MAX),
-                      info);
+        return reject_unread(input,
+                             text_temp("needs more than %d MiB of memory to decompress; if you "
+                                       "trust the file, decompress it first",
+                                       STREAM_WINDOW_MIB_MAX),
+                             info);
     case STREAM_NESTED:
-        return reject(input, "is compressed more than once: decompress it first", info);
+        return reject_unread(input, "is compressed more than once: decompress it first", info);
     case STREAM_DAMAGED:
-        if (!has_data)
-            (void)reject(input, text_temp("is damaged (%s)", failure->detail), info);
         break;
     }
 
+    struct text command = text_local(3 * MEMBER_PATH_BYTES);
+    append_recovery_command(input, failure->format, &command);
+    const char *reason =
+        text_temp("is damaged%s%s (%s)%s", extent != NULL ? ", and was read only " : "",
+                  extent != NULL ? extent : "", failure->detail,
+                  text_equal(failure->format, "gzip") ? "; gzip -dc recovers no more" : "");
+    log_input_add_unread(input, reason, command.data);
+    input->is_broken = true;
+    if (extent == NULL)
+        (void)reject(input, reason, info);
     return ERR_NONE;
 }
 
-/* Returns why a file that begins with `start` is not a log, or NULL. */
-static const char *rejection_of(struct slice start) {
+static bool is_text(struct slice start) {
     /* Text has few control characters, and NULs only where a block was lost. */
     size_t control_bytes = 0;
     for (size_t i = 0; i < start.length; i++) {
@@ -102,12 +148,7 @@ static const char *rejection_of(struct slice start) {
     }
 
     /* Tolerate two control bytes, plus one per 128 bytes. */
-    if (control_bytes > 2 + start.length / 128)
-        return "is not a log: it is not text";
-    if (start.length > strlen(TRACE_START) &&
-        memcmp(start.data, TRACE_START, strlen(TRACE_START)) == 0)
-        return "is a trace: decompress it if necessary, and do not pass logs with it";
-    return NULL;
+    return control_bytes <= 2 + start.length / 128;
 }
 
 /* ---- one file -------------------------------------------------------------------------------- */
@@ -119,7 +160,7 @@ static struct log_input *open_input(struct log_reader *self, const char *path, i
     if (modified_s > INT64_C(1000000000) && modified_s < INT64_C(7000000000))
         input->modified_us = modified_s * US_PER_S;
     /* A file that is not named like a log counts only if some line matches a rule. */
-    input->needs_facts = has_extension(path, OTHER_EXTENSIONS);
+    input->needs_facts = has_extension(path, OTHER_EXTENSIONS TABLE_EXTENSIONS);
     return input;
 }
 
@@ -127,9 +168,12 @@ static struct log_input *open_input(struct log_reader *self, const char *path, i
 static enum err read_text(struct log_input *input, struct stream *stream, struct err_info *info) {
     struct slice bytes = stream_read(stream);
     const bool has_data = bytes.length > 0;
-    const char *rejection = rejection_of(bytes);
-    if (rejection != NULL)
-        return reject(input, rejection, info);
+    if (!is_text(bytes))
+        return reject_unread(input, "is not UTF-8 text: if it is a log, convert it first", info);
+    if (bytes.length > strlen(TRACE_START) &&
+        memcmp(bytes.data, TRACE_START, strlen(TRACE_START)) == 0)
+        return reject(input, "is a trace: decompress it if necessary, and do not pass logs with it",
+                      info);
 
     for (; bytes.length > 0; bytes = stream_read(stream)) {
         const enum err err = log_input_feed(input, bytes.data, bytes.length, info);
@@ -139,12 +183,14 @@ static enum err read_text(struct log_input *input, struct stream *stream, struct
 
     /* Count the damage once.  If there is an unfinished last line, log_input_end() counts it as
      * truncated. */
-    input->is_broken = stream_failure(stream) != NULL;
-    if (input->is_broken && input->partial.count > 0)
+    const struct stream_failure *failure = stream_failure(stream);
+    if (failure != NULL && input->partial.count > 0)
         input->partial_is_truncated = true;
-    else if (input->is_broken)
+    else if (failure != NULL)
         input->damaged_lines++;
-    return check_failure(input, stream_failure(stream), has_data, info);
+
+    const unsigned long long line_no = input->line_no;
+    return check_failure(input, failure, has_data ? text_temp("to line %llu", line_no) : NULL, info);
 }
 
 static enum err read_archive(struct log_input *input, struct stream *stream, struct err_info *info);
@@ -157,25 +203,32 @@ static enum err read_stream(struct log_input *input, struct stream *file, enum p
         stream_detect(file, &name) == STREAM_COMPRESSED ? stream_unpack(file) : file;
     const enum stream_format format = stream_detect(content, &name);
 
+    input->is_meant_as_log =
+        !input->needs_facts && (place == PLACE_NAMED || is_named_like_log(input->path));
+
     enum err err;
     if (format == STREAM_PLAIN)
         err = read_text(input, content, info);
     else if (format == STREAM_COMPRESSED)
-        err = check_failure(input, &(struct stream_failure){ .kind = STREAM_NESTED }, false, info);
+        err = check_failure(input, &(struct stream_failure){ .kind = STREAM_NESTED }, NULL, info);
     else if (format == STREAM_UNSUPPORTED_ARCHIVE)
-        err = reject(input, text_temp("is a %s archive: extract it and pass the directory", name),
-                     info);
+        err = reject_unread(
+            input, text_temp("is a %s archive: extract it and pass the directory", name), info);
     else if (place == PLACE_DIRECTORY)
-        err = reject(input, text_temp("is a %s archive: pass it by its name", name), info);
+        err = reject_unread(input, text_temp("is a %s archive: pass it by its name", name), info);
     else if (place == PLACE_ARCHIVE)
-        err = reject(input, text_temp("is a %s archive inside another: extract it first", name),
-                     info);
+        err = reject_unread(
+            input, text_temp("is a %s archive inside another: extract it first", name), info);
     else
         err = read_archive(input, content, info);
 
+    log_input_end(input);
+    /* Even an archive of nothing has a header. */
+    if (content == file && format == STREAM_PLAIN && input->lines == 0 && !input->is_unread &&
+        has_extension(input->path, PACKED_EXTENSIONS))
+        log_input_add_unread(input, "is damaged: it is empty", "");
     if (content != file)
         stream_close(content);
-    log_input_end(input);
     /* A rejected file among others is only skipped. */
     return err == ERR_TRACE && place != PLACE_NAMED ? ERR_NONE : err;
 }
@@ -249,7 +302,7 @@ static const char *extracted_path(const struct log_input *archive, const char *n
     const char *end = strchr(base, '\0');
     for (const char *dot;
          (dot = memrchr(base, '.', (size_t)(end - base))) != NULL &&
-         slice_in_list(slice_between(dot + 1, end), "tar tgz txz tbz2 tzst zip gz xz bz2 zst ");)
+         slice_in_list(slice_between(dot + 1, end), PACKED_EXTENSIONS);)
         end = dot;
 
     const size_t length = (size_t)(end - base);
@@ -277,10 +330,11 @@ static enum err read_member(const struct log_input *archive, struct stream *memb
             "at %s, the archives exceed %d files: pass only the logs of one cluster",
             text_excerpt(archive->path, 300), MEMBERS_MAX);
     if (has_extension(path.data, OTHER_EXTENSIONS))
-        return skip(self, path.data, "is not a log");
+        return skip(self, path.data, "is not a log", false);
     if (member->type != MEMBER_FILE)
         return skip(self, path.data,
-                    member->type == MEMBER_LINK ? "is a link" : "is not a regular file");
+                    member->type == MEMBER_LINK ? "is a link" : "is not a regular file",
+ is_named_like_log(path.data));
     if (member->is_encrypted)
         return err_describe(info, ERR_TRACE,
                             "%s is encrypted: extract the archive and pass the directory",
@@ -313,18 +367,20 @@ static enum err read_archive(struct log_input *input, struct stream *stream,
     input->is_unpacked = self->inputs.count > first;
     input->rejection_reason = "is an archive without logs";
     const struct stream_failure *failure = stream_failure(members);
-    if (err == ERR_NONE)
-        err = check_failure(input, failure, input->is_unpacked, info);
+    struct log_input *last = self->inputs.data[self->inputs.count - 1];
 
-    /* The damage may hide further members, so it is reported for the archive. */
-    if (failure != NULL && input->is_unpacked) {
-        struct log_input *last = self->inputs.data[self->inputs.count - 1];
+    /* The damage may hide further members, so it is reported for the archive instead. */
+    if (failure != NULL && last->is_broken) {
         last->is_broken = false;
-        if (self->facts.broken_count++ == 0) {
-            self->facts.broken_path = input->path;
-            self->facts.broken_member_path = last->path;
-        }
+        while (self->unread.count > 0 &&
+               self->unread.data[self->unread.count - 1].path == last->path)
+            self->unread.count--;
     }
+
+    const char *name = last->path + strnlen(last->path, strlen(input->path) + 1);
+    if (err == ERR_NONE)
+        err = check_failure(input, failure,
+                            input->is_unpacked ? text_temp("as far as %s", name) : NULL, info);
 
     stream_close(members);
     qsort(self->inputs.data + first, self->inputs.count - first, sizeof(struct log_input *),
@@ -351,13 +407,13 @@ static enum err read_entry(struct log_reader *self, const char *path, struct err
     if (lstat(path, &file) == 0 && S_ISDIR(file.st_mode))
         return read_dir(self, path, info);
     if (has_extension(path, OTHER_EXTENSIONS))
-        return skip(self, path, "is not a log");
+        return skip(self, path, "is not a log", false);
     if (stat(path, &file) != 0)
         return cannot_open(path, info);
     if (S_ISDIR(file.st_mode))
-        return skip(self, path, "is a link to a directory");
+        return skip(self, path, "is a link to a directory: pass it by its name", true);
     if (!S_ISREG(file.st_mode))
-        return skip(self, path, "is not a regular file");
+        return skip(self, path, "is not a regular file", is_named_like_log(path));
     return read_file(self, path, PLACE_DIRECTORY, info);
 }
 
@@ -398,7 +454,7 @@ enum err log_files_read(struct log_reader *self, const char *path, struct err_in
     /* Each file that is read or skipped adds an input.  If none did, record the directory itself.
      */
     if (err == ERR_NONE && self->inputs.count == before)
-        return skip(self, path, "is a directory without logs");
+        return skip(self, path, "is a directory without logs", false);
 
     return err;
 }

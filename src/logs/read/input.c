@@ -48,6 +48,56 @@ static void prepare(struct log_reader *self) {
     matcher_compile(self->matcher);
 }
 
+/* ---- what was not read ---- */
+
+const char *log_input_rejection(const struct log_input *self) {
+    if (self->rejection_reason != NULL)
+        return self->rejection_reason;
+    if (self->lines == 0)
+        return self->has_nul ? "is damaged: it holds only NUL bytes" : "is empty";
+    if (self->lines == self->lines_without_time && !self->has_facts)
+        return "has no timestamp in a supported format";
+
+    return self->needs_facts && !self->has_facts ? "is not a log" : NULL;
+}
+
+void log_input_add_unread(struct log_input *self, const char *reason,
+                          const char *recovery_command) {
+    struct log_reader *reader = self->reader;
+    const struct unread_file file = { self->path, pool_intern(&reader->pool, slice_of(reason)),
+                                      pool_intern(&reader->pool, slice_of(recovery_command)) };
+    list_add(&reader->unread, file);
+    self->is_unread = true;
+}
+
+/* Records the `damage` of the current line, which may be NULL.  The line at which decompression
+ * failed is reported with that failure. */
+static void note_damage(struct log_input *self, const char *damage) {
+    if (damage != NULL && self->first_damage == NULL && !self->is_broken) {
+        self->first_damage = damage;
+        self->first_damaged_line_no = self->line_no;
+    }
+}
+
+static void add_unread_lines(struct log_input *self) {
+    const char *rejection = log_input_rejection(self);
+    const bool has_text = self->rejection_reason == NULL && (self->lines > 0 || self->has_nul);
+    if (rejection != NULL && has_text && self->is_meant_as_log && !self->is_unread)
+        log_input_add_unread(self, rejection, "");
+    if (rejection != NULL || self->first_damage == NULL)
+        return;
+
+    const uint64_t count = self->damaged_lines;
+    log_input_add_unread(
+        self,
+        text_temp("was not read in full: line %llu %s%s",
+                  (unsigned long long)self->first_damaged_line_no, self->first_damage,
+                  count > 1 ? text_temp(", and %llu lines are damaged in all",
+                                        (unsigned long long)count)
+                            : ""),
+        "");
+}
+
 /* ---- lines ---- */
 
 static inline bool is_origin(const struct origin *origin, struct slice part, struct slice source) {
@@ -57,7 +107,7 @@ static inline bool is_origin(const struct origin *origin, struct slice part, str
 
 static bool is_lone_timestamp(const struct log_line *line) {
     if (line->timestamp_count != 1 || line->separator_offset == SIZE_MAX ||
-        line->source.length > 0 || line->is_damaged)
+        line->source.length > 0 || line->damage != NULL)
         return false;
 
     const char *at = line->text.data + line->separator_offset;
@@ -200,7 +250,7 @@ static void process_line(struct log_input *self, struct log_line *line) {
 
     /* Sample a few lines, to detect duplicates of this input. */
     const uint64_t number = self->lines - self->lines_without_time;
-    if (has_timestamp && !line->is_damaged &&
+    if (has_timestamp && line->damage == NULL &&
         (number <= FIRST_SAMPLES || (number & (number - 1)) == 0)) {
         const struct timestamp *timestamp = line->timestamps;
         /* Omit the year, which may be guessed differently for a duplicate. */
@@ -216,11 +266,12 @@ static void process_line(struct log_input *self, struct log_line *line) {
     const char *splice = reader->matches.count > 0 ? line_find_embedded(line) : NULL;
     if (splice != NULL) {
         line->rest = slice_between(splice, line->plain.data + line->plain.length);
-        line->is_damaged = true;
+        line->damage = "is cut off by the next line";
         reader->matches.count = 0;
     }
 
-    self->damaged_lines += line->is_damaged;
+    self->damaged_lines += line->damage != NULL;
+    note_damage(self, line->damage);
     self->has_facts |= reader->matches.count > 0;
     if (has_timestamp)
         builder_add_timestamp(&origin->builder, at, self->line_no,
@@ -229,21 +280,30 @@ static void process_line(struct log_input *self, struct log_line *line) {
     store_matches(self, line, has_timestamp, &origin->builder);
 }
 
+#define TOO_LONG "is longer than the limit of 64 KiB"
+#define TOO_MANY "joins more than the limit of 512 lines"
+static_assert(LOG_LINE_BYTES == 64 << 10 && LINES_PER_ROW_MAX == 512);
+
 /* Parses a row, which may hold several log lines.  After a power loss, NULs replace lost data and
- * separate lines. */
-static void parse_row(struct log_input *self, struct slice row, bool is_truncated) {
+ * separate lines.  `cut` says why the end of the row is missing, or is NULL. */
+static void parse_row(struct log_input *self, struct slice row, const char *cut) {
     const char *at = row.data, *end = row.data + row.length;
     while (at < end) {
         const char *nul = self->has_nul ? memchr(at, '\0', (size_t)(end - at)) : NULL;
         struct slice bytes = slice_between(at, nul != NULL ? nul : end);
-        const bool too_long = bytes.length > LOG_LINE_BYTES;
+        const char *damage = nul != NULL ? "has NUL bytes (lost data, or not UTF-8)" : cut;
         at += bytes.length;
-        if (too_long)
+        if (bytes.length > LOG_LINE_BYTES) {
             bytes.length = LOG_LINE_BYTES;
+            damage = TOO_LONG;
+        }
+
+        /* NULs before the first line are no loss: a log rotated by truncation begins with them. */
+        if (self->lines > 0)
+            note_damage(self, damage);
 
         /* The last word of a truncated line may be incomplete. */
-        const bool truncated = is_truncated || too_long || nul != NULL;
-        const char *blank = truncated ? memrchr(bytes.data, ' ', bytes.length) : NULL;
+        const char *blank = damage != NULL ? memrchr(bytes.data, ' ', bytes.length) : NULL;
         struct log_line line;
         line.rest =
             line_load(self->reader->buffers,
@@ -252,7 +312,10 @@ static void parse_row(struct log_input *self, struct slice row, bool is_truncate
         for (int count = 1; line.rest.length > 0 && count <= LINES_PER_ROW_MAX; count++) {
             line_parse(self->reader->buffers, matcher_writer_keys(self->reader->matcher), line.rest,
                        &line);
-            line.is_damaged |= truncated || (count == LINES_PER_ROW_MAX && line.rest.length > 0);
+            if (damage != NULL)
+                line.damage = damage;
+            else if (count == LINES_PER_ROW_MAX && line.rest.length > 0)
+                line.damage = TOO_MANY;
             process_line(self, &line);
         }
 
@@ -319,31 +382,31 @@ static bool is_docker_fragment(const struct log_input *self, struct slice row,
 }
 
 /* Parses the fragments collected so far as one row, under the line number of the first. */
-static void process_joined(struct log_input *self, struct split_line *line, bool is_truncated) {
+static void process_joined(struct log_input *self, struct split_line *line, const char *cut) {
     if (line->bytes.count == 0)
         return;
 
     const uint64_t line_no = self->line_no;
     self->line_no = line->line_no;
-    parse_row(self, (struct slice){ line->bytes.data, line->bytes.count }, is_truncated);
+    parse_row(self, (struct slice){ line->bytes.data, line->bytes.count }, cut);
     self->line_no = line_no;
     line->bytes.count = 0;
 }
 
 /* Parses a row, or collects it if it is a fragment of a line that a container runtime has split.
  * The joined row has the prefix of the first fragment and the suffix of the last. */
-static void process_row(struct log_input *self, struct slice row, bool is_truncated) {
+static void process_row(struct log_input *self, struct slice row, const char *cut) {
     struct fragment fragment;
     self->line_no++;
     if (!is_cri_fragment(row, &fragment) && !is_docker_fragment(self, row, &fragment)) {
-        parse_row(self, row, is_truncated);
+        parse_row(self, row, cut);
         return;
     }
 
     struct split_line *line = &self->split[fragment.is_stderr];
     const bool is_first = line->bytes.count == 0;
     if (is_first && fragment.is_last) {
-        parse_row(self, row, is_truncated);
+        parse_row(self, row, cut);
         return;
     }
     if (is_first)
@@ -357,7 +420,7 @@ static void process_row(struct log_input *self, struct slice row, bool is_trunca
         list_add(&line->bytes, *at);
 
     if (fragment.is_last)
-        process_joined(self, line, is_truncated);
+        process_joined(self, line, cut);
 }
 
 /* ---- bytes ----------------------------------------------------------------------------------- */
@@ -367,7 +430,7 @@ static void process_row(struct log_input *self, struct slice row, bool is_trunca
 static void buffer_partial(struct log_input *self, const char *at, const char *end) {
     for (; at < end && !self->partial_is_truncated; at++) {
         const size_t count = self->partial.count;
-        if (*at == '\0' && (count == 0 || self->partial.data[count - 1] == '\0'))
+        if (*at == '\0' && count > 0 && self->partial.data[count - 1] == '\0')
             continue;
         if (count == LOG_LINE_BYTES)
             self->partial_is_truncated = true;
@@ -379,10 +442,10 @@ static void buffer_partial(struct log_input *self, const char *at, const char *e
 static void process_partial(struct log_input *self) {
     const struct slice row = { self->partial.count > 0 ? self->partial.data : "",
                                self->partial.count };
-    const bool is_truncated = self->partial_is_truncated;
+    const char *cut = self->partial_is_truncated ? TOO_LONG : NULL;
     self->partial.count = 0;
     self->partial_is_truncated = false;
-    process_row(self, row, is_truncated);
+    process_row(self, row, cut);
 }
 
 /* Limits the tables that grow with the number of distinct lines, which even a small archive can
@@ -421,7 +484,7 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
     prepare(self->reader);
     for (const char *next; (next = memchr(at, '\n', (size_t)(end - at))) != NULL; at = next + 1) {
         if (self->partial.count == 0) {
-            process_row(self, slice_between(at, next), false);
+            process_row(self, slice_between(at, next), NULL);
         } else {
             buffer_partial(self, at, next);
             process_partial(self);
@@ -436,8 +499,9 @@ void log_input_end(struct log_input *self) {
     if (self->partial.count > 0)
         process_partial(self);
     /* A split line whose last fragment never arrived counts as truncated. */
-    process_joined(self, &self->split[0], true);
-    process_joined(self, &self->split[1], true);
+    process_joined(self, &self->split[0], "lacks its last fragment");
+    process_joined(self, &self->split[1], "lacks its last fragment");
+    add_unread_lines(self);
     self->has_ended = true;
     list_free(&self->partial);
     list_free(&self->split[0].bytes);

@@ -21,6 +21,14 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
 /* Ends the input, parsing any unfinished last line. */
 void log_input_end(struct log_input *self);
 
+/* Returns why the input is not a log, as text that follows its name in a message, or NULL if it is
+ * a log. */
+const char *log_input_rejection(const struct log_input *self);
+
+/* Records that the input may hold lines that were not read.  The arguments are as in `struct
+ * unread_file`, and are copied. */
+void log_input_add_unread(struct log_input *self, const char *reason, const char *recovery_command);
+
 /* The parse result of one line, for `explain --line`. */
 struct parsed_line_info {
     bool has_timestamp; /* if false, `at`, `has_zone`, `has_year` and `utc_offset_s` are unset */

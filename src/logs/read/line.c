@@ -633,7 +633,8 @@ static bool flatten_record(struct parser *self, const char *start) {
     if (colon != NULL)
         next = slice_find(slice_between(colon, self->end), slice_between(start, colon));
 
-    out->is_damaged |= truncated;
+    if (truncated)
+        out->damage = "is a truncated or malformed record";
     /* The caller parses `rest` next.  It must lie in the `line` buffer, since `wrapped` is
      * reused. */
     if (next != NULL && !self->is_unwrapped) {
@@ -702,7 +703,7 @@ void line_parse(struct line_buffers *buffers, const char *writer_keys, struct sl
     out->rest = (struct slice){};
     out->timestamp_text = (struct slice){};
     out->timestamp_count = 0;
-    out->is_damaged = false;
+    out->damage = NULL;
     out->separator_offset = SIZE_MAX;
     out->plain = line;
     out->kind = LINE_MESSAGE;

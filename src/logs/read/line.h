@@ -41,7 +41,7 @@ struct log_line {
     size_t separator_offset;
     struct slice plain;          /* the original text; empty if the line is JSON */
     struct slice timestamp_text; /* the last timestamp that is not inside JSON */
-    bool is_damaged;
+    const char *damage; /* what is wrong with it, as in "line 7 is truncated", or NULL */
     struct slice rest; /* another line that follows without a line break */
 };
 

@@ -14,12 +14,14 @@
 #include "logs/read/builder.h"
 #include "logs/read/date_state.h"
 #include "logs/read/fact.h"
+#include "logs/read/input.h"
 #include "logs/read/list.h"
 #include "logs/read/matcher.h"
 #include "logs/read/reader_state.h"
 #include "logs/read/slice.h"
 #include "logs/read/stems.h"
 #include "logs/read/string_pool.h"
+#include "runtime/io/print.h"
 #include "runtime/threads/memory.h"
 
 /* Two logs cover the same days if they end within this time of each other. */
@@ -66,28 +68,39 @@ void log_reader_close(struct log_reader *self) {
     free(self->inputs.data);
     free(self->logs.data);
     free(self->skipped_paths.data);
+    free(self->unread.data);
     free(self->buffers);
     free(self);
 }
 
-/* Returns why the input is not a log, as text that follows its name in a message, or NULL if it is
- * a log. */
-static const char *rejection_reason(const struct log_input *self) {
-    if (self->rejection_reason != NULL)
-        return self->rejection_reason;
-    if (self->lines == 0)
-        return "is empty";
-    if (self->lines == self->lines_without_time && !self->has_facts)
-        return "has no timestamp in a supported format";
+/* Appends a sentence without a full stop. */
+static void describe_unread(const struct unread_file *file, struct text *out) {
+    text_appendf(out, "%s %s", text_excerpt(file->path, 300), file->reason);
+    if (*file->recovery_command != '\0')
+        text_appendf(out, "; this may recover more: %s", file->recovery_command);
+}
 
-    return self->needs_facts && !self->has_facts ? "is not a log" : NULL;
+void log_reader_print_unread(const struct log_reader *self) {
+    LIST_EACH (const struct unread_file, file, &self->unread) {
+        struct text message = text_local(4096);
+        describe_unread(file, &message);
+        print(stderr, "ringleader: %s\n", message.data);
+    }
 }
 
 enum err log_reader_check_has_logs(const struct log_reader *self, struct err_info *info) {
     const size_t count = self->inputs.count;
     for (size_t i = 0; i < count; i++) {
-        if (rejection_reason(self->inputs.data[i]) == NULL)
+        if (log_input_rejection(self->inputs.data[i]) == NULL)
             return ERR_NONE;
+    }
+
+    if (self->unread.count > 0) {
+        struct text message = err_info_begin(info);
+        describe_unread(self->unread.data, &message);
+        if (self->unread.count > 1)
+            text_append(&message, "; no other file is a readable log");
+        return ERR_TRACE;
     }
 
     if (count == 0)
@@ -96,7 +109,7 @@ enum err log_reader_check_has_logs(const struct log_reader *self, struct err_inf
     const size_t first = self->inputs.data[0]->is_unpacked;
     return err_describe(info, ERR_TRACE, "%s %s%s",
                         text_excerpt(self->inputs.data[first]->path, 300),
-                        rejection_reason(self->inputs.data[first]),
+                        log_input_rejection(self->inputs.data[first]),
                         count > first + 1 ? ", and no other file is a log" : "");
 }
 
@@ -244,7 +257,7 @@ static bool is_duplicate(const struct log_reader *self, const char *const *stems
 static int64_t year_correction_us(const struct log_reader *self, const struct date_state *guessed) {
     for (size_t i = 0; !guessed->has_year && i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.data[i];
-        for (size_t a = 0; rejection_reason(input) == NULL && a < input->origins.count; a++) {
+        for (size_t a = 0; log_input_rejection(input) == NULL && a < input->origins.count; a++) {
             const struct date_state *known = &input->origins.data[a].date_state;
             if (guessed->has_timestamp && !guessed->has_date && known->has_date) {
                 const int64_t apart_us = known->last_us - guessed->last_us;
@@ -324,14 +337,14 @@ static const char **make_stems(struct log_reader *self) {
 
     for (size_t i = 0; i < inputs; i++) {
         const struct log_input *input = self->inputs.data[i];
-        if (rejection_reason(input) == NULL)
+        if (log_input_rejection(input) == NULL)
             found[count++] = input->naming_path;
     }
 
     replace_with_stems(self, found, count);
     for (size_t i = 0; i < inputs; i++) {
         const struct log_input *input = self->inputs.data[i];
-        if (rejection_reason(input) == NULL)
+        if (log_input_rejection(input) == NULL)
             stems[i] = *found++;
     }
 
@@ -346,9 +359,11 @@ const struct facts *log_reader_finish(struct log_reader *self) {
 
     for (size_t i = 0; i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.data[i];
-        if (stems[i] == NULL && !input->is_unpacked) {
+        self->facts.broken_count += input->is_broken;
+        self->facts.rejected_count += stems[i] == NULL && !input->is_unpacked;
+        if (stems[i] == NULL && !input->is_unpacked && !input->is_unread) {
             if (self->skipped_paths.count == 0)
-                self->facts.skip_reason = rejection_reason(input);
+                self->facts.skip_reason = log_input_rejection(input);
             list_add(&self->skipped_paths, input->path);
         }
         if (stems[i] == NULL || is_duplicate(self, stems, i))
@@ -373,10 +388,6 @@ const struct facts *log_reader_finish(struct log_reader *self) {
         self->facts.lines += input->lines;
         self->facts.lines_without_time += input->lines_without_time;
         self->facts.damaged_lines += input->damaged_lines;
-        if (input->is_broken && self->facts.broken_count++ == 0) {
-            self->facts.broken_path = input->path;
-            self->facts.broken_line_no = input->line_no;
-        }
     }
 
     free(stems);
@@ -384,5 +395,7 @@ const struct facts *log_reader_finish(struct log_reader *self) {
     self->facts.log_count = self->logs.count;
     self->facts.skipped_paths = self->skipped_paths.data;
     self->facts.skipped_count = self->skipped_paths.count;
+    self->facts.unread = self->unread.data;
+    self->facts.unread_count = self->unread.count;
     return &self->facts;
 }

@@ -54,6 +54,8 @@ struct log_input {
     struct split_line split[2]; /* of stdout and of stderr */
     int64_t first_us;           /* time of the first line with a timestamp */
     uint64_t line_no, lines, lines_without_time, damaged_lines;
+    const char *first_damage; /* what is wrong with line first_damaged_line_no, or NULL */
+    uint64_t first_damaged_line_no;
     /* A timestamp alone on a line, which applies to the next line. */
     struct timestamp lone_timestamp;
     uint64_t lone_timestamp_line_no; /* the line that lone_timestamp applies to; 0: none */
@@ -64,6 +66,8 @@ struct log_input {
     bool is_broken;   /* an archive that could not be fully decompressed */
     bool is_unpacked; /* a tar or zip archive whose members are the next inputs */
     bool needs_facts; /* not named like a log, so it only counts if it has facts */
+    bool is_meant_as_log; /* the user has passed it by name, or it is named like a log */
+    bool is_unread;       /* it is in the reader's list of that name */
     /* Why the input is not a log, or NULL.  In a message, it follows the input's name. */
     const char *rejection_reason;
     bool has_ended;
@@ -77,6 +81,7 @@ struct log_reader {
     size_t origin_count, fact_count, member_count; /* totals of all inputs */
     LIST(struct fact) matches;                     /* of the current line */
     LIST(struct slice) matched_text; /* the matched part of the line, for each of `matches` */
+    LIST(struct unread_file) unread;
     /* The result of log_reader_finish(). */
     struct facts facts;
     LIST(struct log) logs;

@@ -23,6 +23,7 @@
 enum {
     CHUNK_BYTES = 32768,
     DETECT_BYTES = 2048, /* also what the first stream_read() returns, if there are as many */
+    TAR_BLOCK_BYTES = 512,
     BUFFERS_MIB_MAX = 8, /* what the decoders may use besides their windows */
 };
 
@@ -94,6 +95,7 @@ struct stream {
     struct slice pending; /* produced, and not yet read */
     bool has_ended;       /* it produces no more */
     bool is_drained;      /* stream_read() has reported the end */
+    size_t final_nuls;    /* at the end of what was read, counted up to a block of tar */
     struct stream_failure failure;
 
     struct stream *from; /* NULL for a descriptor */
@@ -113,6 +115,7 @@ struct stream {
 static struct slice fail(struct stream *self, typeof(self->failure.kind) kind, const char *detail) {
     if (self->failure.kind == 0) {
         self->failure.kind = kind;
+        self->failure.format = self->from != NULL ? self->from->format->name : "";
         text_format(self->failure.detail, sizeof self->failure.detail, "%s", detail);
     }
 
@@ -150,6 +153,11 @@ struct slice stream_read(struct stream *self) {
     const struct slice bytes = *next;
     *next = (struct slice){};
     self->is_drained = bytes.length == 0;
+
+    size_t nuls = 0;
+    while (nuls < bytes.length && nuls < TAR_BLOCK_BYTES && bytes.data[bytes.length - 1 - nuls] == 0)
+        nuls++;
+    self->final_nuls = nuls + (nuls == bytes.length ? self->final_nuls : 0);
     return bytes;
 }
 
@@ -392,6 +400,9 @@ bool stream_next_member(struct stream *self, struct archive_member *out) {
         /* The checksum of a compressed archive follows the archive's end. */
         while (self->failure.kind == 0 && stream_read(self->from).length > 0)
             continue;
+        /* libarchive accepts a tar file that is cut between two members. */
+        if (text_equal(self->from->format->name, "tar") && self->from->final_nuls < TAR_BLOCK_BYTES)
+            (void)fail(self, STREAM_DAMAGED, "the end of the archive is missing");
         return false;
     }
 

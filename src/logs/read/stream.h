@@ -23,6 +23,7 @@ struct stream_failure {
         STREAM_NESTED,         /* compressed more than once */
         STREAM_DAMAGED,        /* only the current member, if the next one can still be read */
     } kind;
+    const char *format; /* that was being unpacked, as from stream_detect(), or "" */
     char detail[160]; /* from the system or the library, as display text */
 };
 

@@ -194,15 +194,6 @@ size_t caveats_add(struct document *out, const struct log_formatter *formatter, 
     const struct analysis *analysis = formatter->analysis;
     const struct facts *facts = analysis->facts;
     struct caveats self = { out, formatter, analysis, .limit = limit };
-    if (facts->broken_count > 0)
-        add_caveat(
-            &self, "%s is damaged, and was read only %s%s.",
-            log_format_path(formatter, facts->broken_path),
-            facts->broken_member_path != NULL
-                ? text_temp("as far as %s", log_format_path(formatter, facts->broken_member_path))
-                : text_temp("to line %llu", (unsigned long long)facts->broken_line_no),
-            facts->broken_count > 1 ? "; other archives are damaged too" : "");
-
     add_node_caveats(&self);
     add_selection_caveats(&self);
     for (uint8_t clock = 0; clock < analysis->clock_count; clock++)
@@ -216,9 +207,5 @@ size_t caveats_add(struct document *out, const struct log_formatter *formatter, 
                    facts->skipped_count > 1
                        ? text_temp(" along with %zu more", facts->skipped_count - 1)
                        : "");
-    if (facts->damaged_lines > 0)
-        add_caveat(&self, "Of %llu lines, %llu %s truncated or damaged.",
-                   (unsigned long long)facts->lines, (unsigned long long)facts->damaged_lines,
-                   facts->damaged_lines == 1 ? "is" : "are");
     return self.count;
 }

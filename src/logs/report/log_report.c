@@ -11,7 +11,7 @@ enum { SENTENCE_BYTES = 4096 };
 
 /* Maximum number of rows in each list. */
 struct limits {
-    size_t leaderships, overlaps, changes, problems_per_cause, notes;
+    size_t leaderships, overlaps, changes, problems_per_cause, notes, unread_files;
 };
 
 struct log_report {
@@ -31,12 +31,32 @@ static void add_omitted_note(const struct log_report *self, size_t count, const 
                      plural(count));
 }
 
+/* These come first, because everything else may be incomplete. */
+static void add_unread_files(const struct log_report *self) {
+    const struct facts *facts = self->analysis->facts;
+    const size_t omitted = excess(facts->unread_count, self->limits.unread_files);
+    for (size_t i = 0; i < facts->unread_count - omitted; i++) {
+        const struct unread_file *file = &facts->unread[i];
+        const bool has_command = *file->recovery_command != '\0';
+        document_add_with_tone(self->out, BLOCK_VERDICT, TONE_WARNING, "INCONCLUSIVE\t%s %s.%s",
+                               file->path, file->reason,
+                               has_command ? " This may recover more:" : "");
+        if (has_command)
+            document_add(self->out, BLOCK_CODE, "%s", file->recovery_command);
+    }
+
+    if (omitted > 0)
+        document_add(self->out, BLOCK_NOTE, "Use -v to show %zu more such file%s.", omitted,
+                     plural(omitted));
+}
+
 static void add_counts(const struct log_report *self) {
     const struct analysis *analysis = self->analysis;
     const size_t leaderships = analysis->leaderships.count, overlaps = analysis->overlaps.count;
     const size_t changes = analysis->changes.count, problems = analysis->problems.count;
     document_add(self->out, BLOCK_VERDICT,
-                 "\t%zu leadership period%s%s, %zu event%s, %zu known problem%s.", leaderships,
+                 "\t%s%zu leadership period%s%s, %zu event%s, %zu known problem%s.",
+ analysis->facts->unread_count > 0 ? "In what was read: " : "", leaderships,
                  plural(leaderships),
                  overlaps > 0 ? text_temp(" with %zu overlap%s", overlaps, plural(overlaps)) : "",
                  changes, plural(changes), problems, plural(problems));
@@ -238,10 +258,12 @@ void log_report_add(struct document *out, const struct analysis *analysis,
                                .overlaps = 5,
                                .changes = 20,
                                .problems_per_cause = 4,
-                               .notes = 6 },
-        [LOG_REPORT_ALL] = { SIZE_MAX, SIZE_MAX, SIZE_MAX, SIZE_MAX, SIZE_MAX },
+                               .notes = 6,
+ .unread_files = 10 },
+        [LOG_REPORT_ALL] = { SIZE_MAX, SIZE_MAX, SIZE_MAX, SIZE_MAX, SIZE_MAX, SIZE_MAX },
     };
     const struct log_report self = { out, analysis, log_formatter_of(analysis), limits[detail] };
+    add_unread_files(&self);
     add_counts(&self);
     caveats_add_warnings(out, &self.formatter);
     add_leaderships(&self, timeline);

@@ -208,6 +208,21 @@ static void put_time_jumps(struct writer *out, const struct facts *facts) {
     writer_end(out);
 }
 
+static void put_unread_files(struct writer *out, const struct facts *facts) {
+    writer_begin(out, "unread", '[');
+    for (size_t i = 0; i < facts->unread_count; i++) {
+        const struct unread_file *file = &facts->unread[i];
+        writer_begin(out, NULL, '{');
+        writer_put(out, "file", file->path);
+        writer_string(out, "reason", file->reason);
+        writer_string(out, "recover",
+                      *file->recovery_command != '\0' ? file->recovery_command : NULL);
+        writer_end(out);
+    }
+
+    writer_end(out);
+}
+
 static void put_source(const struct json_report *self) {
     const struct analysis *analysis = self->analysis;
     struct writer *out = self->out;
@@ -239,13 +254,14 @@ static void put_source(const struct json_report *self) {
     writer_put(out, "damaged", analysis->facts->damaged_lines);
     writer_end(out);
     writer_put(out, "damaged_archives", analysis->facts->broken_count);
-    writer_put(out, "skipped_files", analysis->facts->skipped_count);
+    writer_put(out, "skipped_files", analysis->facts->rejected_count);
 }
 
 void log_report_json_write(FILE *file, const struct analysis *analysis) {
     struct writer out = { .out = file };
     const struct json_report self = { &out, analysis, log_formatter_of(analysis) };
     writer_begin(&out, NULL, '{');
+    put_unread_files(&out, analysis->facts);
     put_source(&self);
     put_leaderships(&self);
     put_overlaps(&self);

@@ -66,7 +66,10 @@ def extract(name, directory):
 
 def explain(directory, *options):
     logs = sorted(file.name for file in directory.iterdir() if file.name != "expect")
-    return subprocess.check_output(["ringleader", "explain", *options, *logs], cwd=directory, text=True)
+    done = subprocess.run(["ringleader", "explain", *options, *logs], cwd=directory, text=True, stdout=subprocess.PIPE)
+    if done.returncode != 3:  # a case may have damaged lines
+        done.check_returncode()
+    return done.stdout
 
 
 def failures(name):

@@ -108,9 +108,9 @@ def run_explain(logs, run):
         variants.write_logs(logs, directory)
         done = subprocess.run([PROGRAM, "explain", "--format", "json", directory],
                               capture_output=True, text=True)
-    if done.returncode not in (0, 2):
+    if done.returncode not in (0, 2, 3):
         sys.exit(f"explain: exit {done.returncode}: {done.stderr}")
-    result = json.loads(done.stdout) if done.returncode == 0 else {}
+    result = json.loads(done.stdout) if done.returncode != 2 else {}
     if result.get("group") in (*OTHER_ELECTIONS, *run.voters):
         return None
     return result or None

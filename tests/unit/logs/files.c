@@ -1,5 +1,6 @@
 /* Tests reading whole logs: line order, repetitions, and files, archives and directories. */
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "core/base/error.h"
@@ -243,6 +244,8 @@ static void open_path(const char *line, struct text *out) {
         text_appendf(out, "%s=%s ", facts->logs[i].path, facts->logs[i].stem);
     for (size_t i = 0; i < facts->skipped_count; i++)
         text_appendf(out, "-%s ", facts->skipped_paths[i]);
+    for (size_t i = 0; i < facts->unread_count; i++)
+        text_appendf(out, "!%s ", facts->unread[i].path);
     text_append(out, totals(facts));
 }
 
@@ -262,6 +265,29 @@ TEST(an_archive_is_recognised_by_its_bytes_and_read_as_far_as_it_goes) {
     }
 }
 
+TEST(no_cut_of_an_archive_goes_unnoticed) {
+    enter_dir();
+    assert_int_equal(system("head -n 40 A.log > x.log; cp x.log y.log; tar cf whole.tar x.log y.log"),
+                     0);
+    FOR_EACH (packer, "cat", "gzip", "xz -0", "bzip2", "zstd", "zip -q - x.log y.log") {
+        if (system(text_temp("%s < whole.tar > cut 2> /dev/null", packer)) != 0)
+            continue; /* it is not installed */
+
+        /* The zeros that pad a tar file, and the index of a zip file, hold no lines. */
+        struct stat file;
+        assert_int_equal(stat("cut", &file), 0);
+        const bool is_tar = text_equal(packer, "cat");
+        for (off_t bytes = file.st_size - 1; bytes > 0; bytes -= is_tar ? 1 + (bytes - 1) % 256 : 7) {
+            assert_int_equal(truncate("cut", bytes), 0);
+            assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
+            (void)log_files_read(reader, "cut", &info);
+            const struct facts *facts = log_reader_finish(reader);
+            if (facts->unread_count == 0 && facts->lines != 80)
+                fail_msg("%s, cut to %ld bytes", packer, (long)bytes);
+        }
+    }
+}
+
 TEST(bytes_that_the_caller_has_read_already_count) {
     char head[3];
     enter_dir();
@@ -278,8 +304,8 @@ TEST(a_file_that_is_not_a_log_is_rejected_with_the_reason) {
                       "$ cp A.log n.csv; mkdir none few; cp e w few\n"
                       "e       => bad trace: e is empty\n"
                       "w       => bad trace: w has no timestamp in a supported format\n"
-                      "b       => bad trace: b is not a log: it is not text\n"
-                      "z       => bad trace: z is damaged (truncated gzip data)\n"
+                      "b       => bad trace: b is not UTF-8 text: [...]\n"
+                      "z       => bad trace: z is damaged (truncated gzip data)[...]\n"
                       "n.csv   => bad trace: n.csv is not a log\n"
                       "none    => bad trace: none is a directory without logs\n"
                       "few     => bad trace: few/e is empty, and no other file is a log\n"
@@ -354,7 +380,7 @@ TEST(a_dir_is_read_recursively_and_each_file_once) {
            "$ mkdir -p f/a f/b; cp A.log f/a/e.log; cp packed f/b/e.log.1; tail A.log > f/b/e.log\n"
            "$ cp A.log f/truth.csv; tail -c 3000 packed > f/db\n"
            "$ ln -s e.log f/a/link.log; ln -s .. f/b/up; mkfifo f/pipe\n"
-           "f/ => f/a/e.log=a f/b/e.log.1=b f/b/e.log=b -f/b/up -f/db -f/pipe -f/truth.csv 3[...]");
+           "f/ => f/a/e.log=a f/b/e.log.1=b f/b/e.log=b -f/pipe -f/truth.csv !f/b/up !f/db 3[...]");
 }
 
 TEST(a_copy_of_a_log_does_not_count_even_if_it_is_shorter) {
