@@ -16,6 +16,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/setting.h"
+#include "logs/analysis/analysis.h"
 #include "logs/read/load.h"
 #include "logs/read/log_reader.h"
 #include "logs/report/log_report.h"
@@ -59,11 +60,27 @@ static const struct option_row log_options[] = {
       .needs = NEEDS(FILES) | NEEDS(LOGS) },
     { "rules", "FILE", .help = "load custom log rules (ringleader help log-rules)",
       .needs = NEEDS(LOGS) },
+    { "zone", "[NAME=]OFFSET",
+      .help = "the zone of times without one, or a zone such as PST=-08:00", .needs = NEEDS(LOGS) },
+    { "month", "NAME=N", .help = "the numbers of unknown months, such as loka=10,marras=11",
+      .needs = NEEDS(LOGS) },
+    { "date-order", "ORDER", "how to read 03/05/2024: day-first or month-first", TAKES_CHOICE,
+      .choices = WORD_LIST("day-first", "month-first"), .needs = NEEDS(LOGS) },
     { "line", "LINE", .help = "show how one log line is parsed" },
     {},
 };
 
 /* ---- logs ---- */
+
+static struct log_time_request time_request(const struct options *options) {
+    struct log_time_request request = { .months = options_text(options, "month"),
+                                        .zones = options_text(options, "zone") };
+    if (options_has(options, "date-order"))
+        request.date_order = options_is(options, "date-order", "day-first")
+                                 ? DATE_ORDER_DAY_FIRST
+                                 : DATE_ORDER_MONTH_FIRST;
+    return request;
+}
 
 /* Implements --line: prints how the log rules match one line. */
 static int explain_line(const struct options *options) {
@@ -75,7 +92,10 @@ static int explain_line(const struct options *options) {
 
     struct log_reader *reader;
     struct err_info info = {};
-    const enum err err = logs_load(&reader, options_text(options, "rules"), &info);
+    const struct log_time_request times = time_request(options);
+    enum err err = logs_load(&reader, options_text(options, "rules"), &info);
+    if (err == ERR_NONE)
+        err = log_reader_set_times(reader, &times, &info);
     if (err == ERR_NONE)
         one_line_explain(reader, options_text(options, "line"));
     log_reader_close(reader);
@@ -194,6 +214,7 @@ static int explain_main(const struct options *options) {
         .paths = options->operands,
         .path_count = options->operand_count,
         .rules = options_text(options, "rules"),
+        .times = time_request(options),
         .analysis.system = options_text(options, "system"),
         .analysis.group = options_text(options, "group"),
     };

@@ -194,6 +194,9 @@ static enum err read_pipe(struct explain_input *self, const struct explain_reque
 static enum err read_logs(struct explain_input *self, const struct explain_request *request,
                           struct err_info *info) {
     enum err err = logs_load(&self->reader, request->rules, info);
+    if (err == ERR_NONE)
+        err = log_reader_set_times(self->reader, &request->times, info);
+
     const char *system = request->analysis.system;
     if (err == ERR_NONE && system != NULL && !log_reader_has_system(self->reader, system))
         return err_describe(

@@ -8,6 +8,7 @@
 #include "campaign/shards.h"
 #include "core/base/error.h"
 #include "logs/analysis/analysis.h"
+#include "logs/read/log_reader.h"
 #include "runtime/io/lines.h"
 #include "runtime/session/trace_source.h"
 #include "runtime/threads/buffer.h"
@@ -19,6 +20,7 @@ struct explain_request {
 
     /* Only for logs. */
     const char *rules; /* the user's log rule files (--rules), or NULL */
+    struct log_time_request times;
     struct analysis_options analysis;
 };
 

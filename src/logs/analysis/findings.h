@@ -3,7 +3,7 @@
  * analysis.c runs these steps in order.  No step revises the results of an earlier one.
  *
  *     system_detection.c  detects the system and creates an entry for each of its facts
- *     writers.c           finds the node that wrote each entry
+ *     writers.c           finds the node that wrote each entry, with processes.c
  *     nodes.c             resolves the names in each entry to nodes
  *     clocks.c            estimates clock offsets and sorts the entries
  *     groups.c            selects one election, if there are several

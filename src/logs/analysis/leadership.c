@@ -3,6 +3,7 @@
 #include "logs/analysis/leadership.h"
 
 #include "logs/analysis/clocks.h"
+#include "logs/analysis/processes.h"
 #include "logs/read/list.h"
 
 /* In a graceful handover, the old leader may log its step-down this long after the new leader
@@ -113,14 +114,15 @@ static void handle_step_down(struct leader_tracker *self, struct log_entry *entr
 }
 
 /* Handles a line that shows that its writer is not the leader.  The node may have stopped leading
- * earlier, so the line marks the end only if it shows a transition and no other node took over
- * before. */
+ * earlier, so the line marks the end only if it shows a transition of the same process, and
+ * no other node took over before. */
 static void handle_non_leader_line(const struct node_history *node, struct log_entry *entry) {
     const uint32_t changes = MEANS(FOLLOWER) | MEANS(STOP) | MEANS(CRASHED) | MEANS(LOST);
     if (!leadership_is_ongoing(node->leadership))
         return;
 
     if (entry->fact->has_time && entry_has_meaning(entry, changes) &&
+        !processes_differ(node->leadership->last, entry) &&
         (node->takeover == NULL || entry_is_same_event(node->takeover, entry)))
         end_leadership(node->leadership, entry);
     else

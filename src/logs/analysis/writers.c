@@ -1,11 +1,12 @@
-/* Assigns lines to nodes.  A node is named after its file or directory, or after the host or
- * container in the line prefix.  The message itself never determines the writer. */
+/* Assigns lines to nodes.  A node is named after its file or directory, or after the host,
+ * container or label in the line prefix.  The message itself never determines the writer. */
 #include "logs/analysis/writers.h"
 
 #include <stdlib.h>
 
 #include "core/base/text.h"
 #include "logs/analysis/name.h"
+#include "logs/analysis/processes.h"
 #include "runtime/threads/memory.h"
 
 enum { SELF_NAMES_MAX = 8 };
@@ -165,6 +166,8 @@ static bool add_self_name(const struct analysis *self, struct self_names *names,
 /* Marks the logs that mix several nodes.  Their lines are attributed only if they name their own
  * writer. */
 static void mark_mixed_logs(struct analysis *self) {
+    processes_mark_mixed(self);
+
     struct self_names names = {};
     LIST_EACH (const struct log_entry, entry, &self->entries) {
         if (entry->node != LOG_NODE_NONE && !self->nodes[entry->node].is_mixed &&

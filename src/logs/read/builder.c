@@ -62,6 +62,7 @@ void builder_add_timestamp(struct builder *self, struct span at, uint64_t line_n
     }
 
     self->has_timestamp = true;
+    self->timed_lines++;
     self->last = line;
 }
 
@@ -122,7 +123,8 @@ static bool is_repetition(const struct builder *self, const struct repeat_run *r
     const struct fact *first = &self->facts.data[repeat_run->first];
     const struct fact_names *a = &first->names, *b = &fact->names;
     if (first->rule != fact->rule || a->me != b->me || a->who != b->who || a->group != b->group ||
-        first->has_time != fact->has_time)
+        first->has_time != fact->has_time || first->process.id != fact->process.id ||
+        first->process.role != fact->process.role)
         return false;
     if (rule_only_declares_names(fact->rule))
         return a->as == b->as && a->key == b->key;
@@ -222,6 +224,7 @@ void builder_finish(struct builder *self, enum line_order order, struct log *out
 
     list_sort(&self->facts, by_position);
     out->has_time = self->has_timestamp;
+    out->timed_lines = self->timed_lines;
     out->time_range = self->time_range;
     out->facts = self->facts.data;
     out->fact_count = self->facts.count;

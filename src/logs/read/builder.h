@@ -41,6 +41,7 @@ struct builder {
     int run_count;
     const char *last_text; /* the last text copied; shared by the facts of one line */
     bool has_timestamp;
+    uint64_t timed_lines;
     struct saved_line last; /* the last line with a timestamp */
     struct span time_range;
     struct order_violations violations[LINE_ORDER_COUNT];

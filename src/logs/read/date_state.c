@@ -180,6 +180,12 @@ static struct timestamp resolve_day_month_order(struct date_state *self,
     return self->is_day_first ? other : original;
 }
 
+bool date_state_assumes_order(const struct date_state *self) {
+    const struct timestamp *first = &self->first_ambiguous;
+    return first->year != 0 && !self->is_order_known && first->day <= 12 &&
+           first->day != first->month;
+}
+
 /* ---- lines with several timestamps ---- */
 
 struct resolved_time {
@@ -287,6 +293,14 @@ static bool is_fast_path(const struct date_state *self, const struct timestamp *
            timestamp->utc_offset_s == self->local_utc_offset_s;
 }
 
+static inline void note_unknown_zone(struct date_state *self, const struct timestamp *timestamps,
+                                     int count) {
+    for (int i = 0; i < count; i++) {
+        if (timestamps[i].zone_name != NULL && !timestamps[i].has_zone)
+            self->unknown_zone = timestamps[i].zone_name;
+    }
+}
+
 bool date_state_resolve(struct date_state *self, const struct timestamp *timestamps, int count,
                         struct span *out, int64_t *shift_us) {
     *shift_us = 0;
@@ -294,6 +308,7 @@ bool date_state_resolve(struct date_state *self, const struct timestamp *timesta
     if (count == 1 && is_fast_path(self, timestamps)) {
         self->last_us = wall_time_cached(self, timestamps) - timestamps->utc_offset_s * US_PER_S;
         self->zoneless_line_balance += timestamps->has_zone ? -1 : 1;
+        note_unknown_zone(self, timestamps, count);
         *out = (struct span){ self->last_us, self->last_us + timestamps->resolution_us - 1 };
         return true;
     }
@@ -346,6 +361,8 @@ bool date_state_resolve(struct date_state *self, const struct timestamp *timesta
         resolved = combine_times(resolved, resolved_times[i]);
 
     apply_zone(self, resolved, resolved_times[0], shift_us);
+    if (!resolved.has_zone)
+        note_unknown_zone(self, timestamps, count);
     self->has_date |= anchor->month != 0;
     self->has_timestamp = true;
     *out = (struct span){ self->last_us, self->last_us + resolved.resolution_us - 1 };

@@ -25,6 +25,7 @@ struct date_state {
      * inferred from the next different date. */
     struct timestamp first_ambiguous;
     bool is_order_known, is_day_first;
+    const char *unknown_zone;   /* the name of the zone of a line that has no offset, or NULL */
     int cached_date;            /* the last date with a year, as 20240305 */
     int64_t cached_midnight_us; /* the start of cached_date */
 };
@@ -35,6 +36,9 @@ struct date_state {
  * results. */
 bool date_state_resolve(struct date_state *self, const struct timestamp *timestamps, int count,
                         struct span *out, int64_t *shift_us);
+
+/* Returns true if the dates may as well have day and month the other way round. */
+bool date_state_assumes_order(const struct date_state *self);
 
 /* Returns the shift by whole years that brings time_us closest to near_us. */
 int64_t date_state_year_shift_us(int64_t time_us, int64_t near_us);

@@ -50,12 +50,20 @@ struct log_quote {
     const char *text; /* an excerpt, without passwords */
 };
 
+/* The process that wrote a line, as far as the line says. */
+struct log_process {
+    const char *program; /* syslog's tag, interned; "" if the program wrote its id itself */
+    uint32_t id;         /* 0 if unknown */
+    char role;           /* the letter after the id in a log of Redis, or NUL */
+};
+
 /* A line that matches a rule. */
 struct fact {
     struct log_quote line;
     bool has_time; /* if false, `line.at` is from a nearby line and is used only for sorting */
     const struct log_rule *rule;
     struct fact_names names;
+    struct log_process process;
     int64_t duration_us;     /* from the field {long}, {ms} or {s}; -1 if absent */
     int64_t position;        /* order within the file, oldest line first */
     uint32_t term;           /* {term} or {hex}; FACT_NO_TERM if absent */
@@ -97,14 +105,18 @@ struct log {
     const char *stem; /* the part of the path that distinguishes it from the other paths */
     /* The writer named in the line prefix (syslog's host, `redis-1 | `), or "". */
     const char *source;
-    uint32_t file;    /* index of the file; rotated files are numbered oldest first */
-    bool follows_gap; /* the preceding file of a rotated log is missing */
-    bool has_time;    /* some line has a timestamp; if false, the next five fields are unset */
-    struct span time_range;   /* earliest and latest timestamp */
-    bool has_zone, has_year;  /* a missing year is guessed from the file's mtime */
-    bool is_time_only;        /* the timestamps have no date */
-    int32_t utc_offset_s;     /* east of UTC; valid if has_zone */
-    const struct fact *facts; /* from the rules of all systems, sorted by position */
+    const char *label;    /* see label.h; "" unless `source` is made from it */
+    uint32_t file;        /* index of the file; rotated files are numbered oldest first */
+    bool follows_gap;     /* the preceding file of a rotated log is missing */
+    uint64_t timed_lines; /* lines with a timestamp */
+    bool has_time;        /* some line has a timestamp; if false, the next five fields are unset */
+    struct span time_range;     /* earliest and latest timestamp */
+    bool has_zone, has_year;    /* a missing year is guessed from the file's mtime */
+    bool is_time_only;          /* the timestamps have no date */
+    int32_t utc_offset_s;       /* east of UTC; valid if has_zone */
+    const char *unknown_zone;   /* an abbreviation that does not determine the zone, or NULL */
+    bool is_date_order_assumed; /* nothing shows whether 03/05 is in March or May */
+    const struct fact *facts;   /* from the rules of all systems, sorted by position */
     size_t fact_count;
     uint32_t backward_jumps;
     struct time_jump largest_jump; /* valid if backward_jumps > 0 */
@@ -126,8 +138,11 @@ struct facts {
     const char *const *skipped_paths; /* files in a directory that are not logs */
     size_t skipped_count;
     const char *skip_reason; /* for the first skipped file; follows its name in a message */
+    const char
+        *not_utf8_path; /* with not_utf8_line_no, the first line that is not UTF-8, or NULL */
+    uint64_t not_utf8_line_no;
     size_t rejected_count; /* the skipped files, and those of which nothing could be read */
-    size_t broken_count;     /* archives that could not be fully decompressed */
+    size_t broken_count;   /* archives that could not be fully decompressed */
     const struct unread_file *unread; /* a file may appear with several reasons */
     size_t unread_count;
 };

@@ -81,8 +81,8 @@ static enum err skip(struct log_reader *self, const char *path, const char *reas
 static void append_recovery_command(const struct log_input *input, const char *format,
                                     struct text *out) {
     const bool is_tar = text_equal(format, "tar"), is_zip = text_equal(format, "zip");
-    /* A member of an archive, or a pipe, has no path that a shell can open. */
-    const bool has_path = input->inode != 0;
+    /* A member of an archive, or standard input, has no path that a shell can open. */
+    const bool has_path = input->inode != 0 && !text_equal(input->path, "stdin");
     if (text_equal(format, "gzip") || ((is_tar || is_zip) && !has_path))
         return;
 
@@ -189,8 +189,9 @@ static enum err read_text(struct log_input *input, struct stream *stream, struct
     else if (failure != NULL)
         input->damaged_lines++;
 
-    const unsigned long long line_no = input->line_no;
-    return check_failure(input, failure, has_data ? text_temp("to line %llu", line_no) : NULL, info);
+    const unsigned long long line_no = input->line_no - 1;
+    return check_failure(input, failure, has_data ? text_temp("to line %llu", line_no) : NULL,
+                         info);
 }
 
 static enum err read_archive(struct log_input *input, struct stream *stream, struct err_info *info);
@@ -300,9 +301,8 @@ static const char *extracted_path(const struct log_input *archive, const char *n
     const char *slash = strrchr(archive->path, '/'),
                *base = slash != NULL ? slash + 1 : archive->path;
     const char *end = strchr(base, '\0');
-    for (const char *dot;
-         (dot = memrchr(base, '.', (size_t)(end - base))) != NULL &&
-         slice_in_list(slice_between(dot + 1, end), PACKED_EXTENSIONS);)
+    for (const char *dot; (dot = memrchr(base, '.', (size_t)(end - base))) != NULL &&
+                          slice_in_list(slice_between(dot + 1, end), PACKED_EXTENSIONS);)
         end = dot;
 
     const size_t length = (size_t)(end - base);
@@ -334,7 +334,7 @@ static enum err read_member(const struct log_input *archive, struct stream *memb
     if (member->type != MEMBER_FILE)
         return skip(self, path.data,
                     member->type == MEMBER_LINK ? "is a link" : "is not a regular file",
- is_named_like_log(path.data));
+                    is_named_like_log(path.data));
     if (member->is_encrypted)
         return err_describe(info, ERR_TRACE,
                             "%s is encrypted: extract the archive and pass the directory",

@@ -1,6 +1,6 @@
 /* Splits the bytes of an input into lines, and finds the origin, time and facts of each.
  *
- * A row is the text between two newlines.  It usually holds one log line.
+ * A row is the text between two newlines or carriage returns.  It usually holds one log line.
  */
 #include "logs/read/input.h"
 
@@ -15,12 +15,15 @@
 #include "logs/read/builder.h"
 #include "logs/read/date_state.h"
 #include "logs/read/fact.h"
+#include "logs/read/label.h"
 #include "logs/read/line.h"
 #include "logs/read/list.h"
 #include "logs/read/matcher.h"
+#include "logs/read/paste.h"
 #include "logs/read/reader_state.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
+#include "logs/read/time_options.h"
 #include "logs/read/timestamp.h"
 #include "runtime/threads/memory.h"
 
@@ -43,8 +46,10 @@ static int64_t now_us(void) {
 
 /* Allocates the parser's buffers and tables on first use. */
 static void prepare(struct log_reader *self) {
-    if (self->buffers == NULL)
+    if (self->buffers == NULL) {
         self->buffers = xmalloc(sizeof *self->buffers);
+        self->buffers->is_not_utf8 = false;
+    }
     matcher_compile(self->matcher);
 }
 
@@ -92,17 +97,19 @@ static void add_unread_lines(struct log_input *self) {
         self,
         text_temp("was not read in full: line %llu %s%s",
                   (unsigned long long)self->first_damaged_line_no, self->first_damage,
-                  count > 1 ? text_temp(", and %llu lines are damaged in all",
-                                        (unsigned long long)count)
-                            : ""),
+                  count > 1
+                      ? text_temp(", and %llu lines are damaged in all", (unsigned long long)count)
+                      : ""),
         "");
 }
 
 /* ---- lines ---- */
 
-static inline bool is_origin(const struct origin *origin, struct slice part, struct slice source) {
+static inline bool is_origin(const struct origin *origin, struct slice part, struct slice source,
+                             struct slice label) {
     return slice_equal(source, (struct slice){ origin->source, origin->source_length }) &&
-           slice_equal(part, (struct slice){ origin->file_label, origin->file_label_length });
+           slice_equal(part, (struct slice){ origin->file_label, origin->file_label_length }) &&
+           slice_equal(label, (struct slice){ origin->label, origin->label_length });
 }
 
 static bool is_lone_timestamp(const struct log_line *line) {
@@ -121,12 +128,17 @@ static bool is_lone_timestamp(const struct log_line *line) {
 static bool carry_lone_timestamp(struct log_input *self, struct log_line *line) {
     if (is_lone_timestamp(line)) {
         self->lone_timestamp = line->timestamps[0];
-        self->lone_timestamp_line_no = self->line_no + 1;
+        self->lone_label = pool_intern(&self->reader->pool, line->label.name);
         return true;
     }
 
-    if (line->timestamp_count == 0 && self->line_no == self->lone_timestamp_line_no)
+    if (line->timestamp_count == 0 && self->lone_label != NULL) {
         line->timestamps[line->timestamp_count++] = self->lone_timestamp;
+        line->timestamps->month_name = (struct slice){};
+        line->label = (struct label){ .name = slice_of(self->lone_label) };
+    }
+
+    self->lone_label = NULL;
     return false;
 }
 
@@ -139,17 +151,41 @@ static bool has_one_host(const struct log_input *self, const char *part) {
     return hosts == 1;
 }
 
+/* Returns the label that distinguishes the line's origin.  A host or container is the better name.
+ * In a line without a timestamp, only a known label counts, and else that of the previous line. */
+static inline struct slice label_of(struct log_input *self, const struct log_line *line) {
+    self->has_labels |= line->label.name.length > 0;
+    if (!self->has_labels)
+        return (struct slice){};
+
+    self->has_thread_labels |= line->label.is_thread;
+    if (self->has_thread_labels ||
+        (line->source.length > 0 && !slice_equals_string(line->source, "localhost")))
+        return (struct slice){};
+    if (line->timestamp_count > 0 || line->label.name.length > 0)
+        return line->label.name;
+
+    const struct slice label = label_parse(line->text.data, NULL).name;
+    LIST_EACH (const struct origin, origin, &self->origins) {
+        if (label.length > 0 &&
+            slice_equal(label, (struct slice){ origin->label, origin->label_length }))
+            return label;
+    }
+
+    return slice_of(self->origins.count > 0 ? self->origins.data[self->last_origin].label : "");
+}
+
 /* Finds or adds the line's origin, the process that wrote it.  A line without timestamp and host
  * has the origin of the previous line. */
 static struct origin *find_or_add_origin(struct log_input *self, const struct log_line *line) {
     struct slice part = line->file_label.length > 0 ? line->file_label : slice_of(self->tail_file);
-    struct slice source = line->source;
+    struct slice source = line->source, label = label_of(self, line);
     const size_t count = self->origins.count;
     if (count > 0) {
         struct origin *last = &self->origins.data[self->last_origin];
         const bool continues = source.length == 0 &&
                                (line->timestamp_count == 0 || has_one_host(self, last->file_label));
-        if (is_origin(last, part, continues ? slice_of(last->source) : source))
+        if (is_origin(last, part, continues ? slice_of(last->source) : source, label))
             return last;
 
         /* In a log without prefixes, an apparent prefix is really a table row or a file name. */
@@ -162,21 +198,24 @@ static struct origin *find_or_add_origin(struct log_input *self, const struct lo
     for (int tries = count < ORIGINS_MAX ? 1 : 2; tries-- > 0;) {
         for (self->last_origin = 0; self->last_origin < count; self->last_origin++) {
             struct origin *origin = &self->origins.data[self->last_origin];
-            if (is_origin(origin, part, source))
+            if (is_origin(origin, part, source, label))
                 return origin;
         }
 
         if (tries > 0) {
             part = (struct slice){};
             source = (struct slice){};
+            label = (struct slice){};
         }
     }
 
     const struct origin origin = {
         .file_label = pool_intern(&self->reader->pool, part),
         .source = pool_intern(&self->reader->pool, source),
+        .label = pool_intern(&self->reader->pool, label),
         .file_label_length = part.length,
         .source_length = source.length,
+        .label_length = label.length,
         .date_state.modified_us = self->modified_us != 0 ? self->modified_us : now_us(),
     };
     list_add(&self->origins, origin);
@@ -214,11 +253,38 @@ static void store_matches(struct log_input *self, const struct log_line *line, b
         line_write_excerpt(line, reader->matched_text.data[i], text);
         fact.line = (struct log_quote){ .line_no = self->line_no, .text = text };
         fact.has_time = has_time;
+        fact.process = line_process(line, &reader->pool);
         fact.position = (int64_t)self->lines;
         builder_add_fact(builder, fact, &reader->pool);
     }
 
     reader->fact_count += builder->facts.count - count_before;
+}
+
+/* Applies the user's options to the line's timestamps, and drops one whose month stays unknown.
+ * Returns the name of that month, or nothing. */
+static inline struct slice complete_timestamps(const struct log_reader *self,
+                                               struct log_line *line) {
+    struct timestamp *first = line->timestamps;
+    if (self->has_time_options)
+        time_options_apply(&self->time_options, first, line->timestamp_count);
+    if (line->timestamp_count == 0 || first->month != 0 || first->month_name.length == 0)
+        return (struct slice){};
+
+    const struct slice name = first->month_name;
+    memmove(first, first + 1, (size_t)--line->timestamp_count * sizeof *first);
+    return name;
+}
+
+static void add_unknown_month(struct log_input *self, struct slice month) {
+    const char *name = pool_intern(&self->reader->pool, month);
+    self->has_unknown_month = true;
+    log_input_add_unread(
+        self,
+        text_temp("has the unknown month `%s` in line %llu, so such lines have no time and show no "
+                  "leader: give its number with --month %s=N",
+                  name, (unsigned long long)self->line_no, name),
+        "");
 }
 
 /* Resolves the time of a parsed line, matches it against the rules, and passes it to its origin's
@@ -233,6 +299,9 @@ static void process_line(struct log_input *self, struct log_line *line) {
         return;
 
     struct origin *origin = find_or_add_origin(self, line);
+    const struct slice unknown_month = complete_timestamps(reader, line);
+    if (unknown_month.length > 0 && line->timestamp_count == 0 && !self->has_unknown_month)
+        add_unknown_month(self, unknown_month);
 
     /* This line may reveal a year or a zone; all earlier lines must then move by shift_us. */
     struct span at;
@@ -266,7 +335,7 @@ static void process_line(struct log_input *self, struct log_line *line) {
     const char *splice = reader->matches.count > 0 ? line_find_embedded(line) : NULL;
     if (splice != NULL) {
         line->rest = slice_between(splice, line->plain.data + line->plain.length);
-        line->damage = "is cut off by the next line";
+        line->damage = "is interrupted by another line";
         reader->matches.count = 0;
     }
 
@@ -305,9 +374,9 @@ static void parse_row(struct log_input *self, struct slice row, const char *cut)
         /* The last word of a truncated line may be incomplete. */
         const char *blank = damage != NULL ? memrchr(bytes.data, ' ', bytes.length) : NULL;
         struct log_line line;
-        line.rest =
-            line_load(self->reader->buffers,
-                      blank != NULL ? slice_between(bytes.data, blank) : bytes, self->has_escape);
+        line.rest = line_load(self->reader->buffers,
+                              blank != NULL ? slice_between(bytes.data, blank) : bytes,
+                              self->has_special_bytes);
 
         for (int count = 1; line.rest.length > 0 && count <= LINES_PER_ROW_MAX; count++) {
             line_parse(self->reader->buffers, matcher_writer_keys(self->reader->matcher), line.rest,
@@ -317,6 +386,12 @@ static void parse_row(struct log_input *self, struct slice row, const char *cut)
             else if (count == LINES_PER_ROW_MAX && line.rest.length > 0)
                 line.damage = TOO_MANY;
             process_line(self, &line);
+        }
+
+        struct facts *facts = &self->reader->facts;
+        if (self->reader->buffers->is_not_utf8 && facts->not_utf8_path == NULL) {
+            facts->not_utf8_path = self->path;
+            facts->not_utf8_line_no = self->line_no;
         }
 
         while (at < end && *at == '\0')
@@ -397,7 +472,8 @@ static void process_joined(struct log_input *self, struct split_line *line, cons
  * The joined row has the prefix of the first fragment and the suffix of the last. */
 static void process_row(struct log_input *self, struct slice row, const char *cut) {
     struct fragment fragment;
-    self->line_no++;
+    if (paste_may_have_margin(row))
+        row = paste_trim_margin(row);
     if (!is_cri_fragment(row, &fragment) && !is_docker_fragment(self, row, &fragment)) {
         parse_row(self, row, cut);
         return;
@@ -448,6 +524,16 @@ static void process_partial(struct log_input *self) {
     process_row(self, row, cut);
 }
 
+/* Processes the row whose last bytes are [at, end). */
+static inline void end_row(struct log_input *self, const char *at, const char *end) {
+    if (self->partial.count > 0) {
+        buffer_partial(self, at, end);
+        process_partial(self);
+    } else if (at < end) {
+        process_row(self, slice_between(at, end), NULL);
+    }
+}
+
 /* Limits the tables that grow with the number of distinct lines, which even a small archive can
  * make huge. */
 static enum err check_limits(const struct log_input *self, struct err_info *info) {
@@ -478,16 +564,23 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
         return ERR_NONE;
 
     self->has_nul = self->has_nul || memchr(bytes, '\0', length) != NULL;
-    self->has_escape = self->has_escape || memchr(bytes, '\x1b', length) != NULL;
+    self->has_special_bytes =
+        self->has_special_bytes || paste_has_special_bytes((struct slice){ bytes, length });
 
     const char *at = bytes, *end = bytes + length;
+    const char *newline = memchr(at, '\n', length), *carriage_return = memchr(at, '\r', length);
     prepare(self->reader);
-    for (const char *next; (next = memchr(at, '\n', (size_t)(end - at))) != NULL; at = next + 1) {
-        if (self->partial.count == 0) {
-            process_row(self, slice_between(at, next), NULL);
+    while (newline != NULL || carriage_return != NULL) {
+        if (carriage_return == NULL || (newline != NULL && newline < carriage_return)) {
+            end_row(self, at, newline);
+            self->line_no = ++self->newlines + 1;
+            at = newline + 1;
+            newline = memchr(at, '\n', (size_t)(end - at));
         } else {
-            buffer_partial(self, at, next);
-            process_partial(self);
+            end_row(self, at, carriage_return);
+            self->line_no += self->newlines == 0;
+            at = carriage_return + 1;
+            carriage_return = memchr(at, '\r', (size_t)(end - at));
         }
     }
 
@@ -515,6 +608,7 @@ struct log_input *log_input_open(struct log_reader *self, const char *path) {
     input->reader = self;
     input->path = input->naming_path = pool_intern(&self->pool, slice_of(path));
     input->tail_file = "";
+    input->line_no = 1;
     list_add(&self->inputs, input);
     return input;
 }
@@ -534,6 +628,8 @@ void log_input_explain(struct log_reader *self, const char *line, struct parsed_
 
     struct log_line read;
     line_parse(self->buffers, matcher_writer_keys(self->matcher), loaded, &read);
+
+    (void)complete_timestamps(self, &read);
 
     /* There are no earlier lines to supply a year or zone, or to be shifted. */
     struct date_state dates = { .modified_us = now_us() };

@@ -9,17 +9,21 @@
 #include "logs/read/line.h"
 
 #include <stddef.h>
+#include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "core/base/macros.h"
 #include "core/base/redact.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "logs/read/fact.h"
+#include "logs/read/label.h"
+#include "logs/read/paste.h"
 #include "logs/read/record.h"
 #include "logs/read/slice.h"
+#include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
+#include "logs/read/valkey.h"
 
 enum {
     NAME_BYTES_MAX = 253,  /* the longest name in the DNS */
@@ -30,39 +34,20 @@ enum {
 
 /* ---- loading a line -------------------------------------------------------------------------- */
 
-/* Removes color codes, a byte order mark and trailing blanks in place, masks passwords, and zeroes
- * the padding. */
-static inline struct slice sanitize(char *at, char *end, bool may_have_colors) {
-    char *to = may_have_colors ? memchr(at, '\x1b', (size_t)(end - at)) : NULL;
-    if (to != NULL) {
-        for (const char *from = to; from < end;) {
-            if (from[0] != '\x1b' || from + 1 == end || from[1] != '[') {
-                *to++ = *from++;
-                continue;
-            }
-
-            /* Skip the escape sequence: ESC, `[`, parameters, and a final letter. */
-            for (from += 2; from < end && *from >= '0' && *from <= '?';)
-                from++;
-            if (from < end && is_letter(*from))
-                from++;
-        }
-
-        end = to;
-    }
-
+/* Removes trailing blanks, masks passwords in place, and zeroes the padding. */
+static inline struct slice sanitize(char *at, char *end) {
     while (end > at && (is_blank(end[-1]) || end[-1] == '\r' || end[-1] == '\n'))
         end--;
     memset(end, 0, LOG_PADDING_BYTES);
     redact_in_place(at, (size_t)(end - at));
-    return slice_between(memcmp(at, "\xEF\xBB\xBF", 3) == 0 ? at + 3 : at, end);
+    return slice_between(at, end);
 }
 
 /* A spreadsheet doubles the quotes in a line, as in `node ""db1""`.  Undoes that from the first
  * such word on, and returns the new end. */
 static char *undouble_quotes(char *line, char *end) {
     *end = '\0';
-    char *to = *line != '{' ? strstr(line, " \"\"") : NULL;
+    char *to = *line != '{' && strchr(line, '"') != NULL ? strstr(line, " \"\"") : NULL;
     if (to == NULL || !is_word_char(to[3]))
         return end;
 
@@ -74,12 +59,22 @@ static char *undouble_quotes(char *line, char *end) {
     return to;
 }
 
-struct slice line_load(struct line_buffers *buffers, struct slice bytes, bool may_have_colors) {
+struct slice line_load(struct line_buffers *buffers, struct slice bytes, bool may_be_special) {
     /* Search the source: reading the fresh copy would wait for the stores to complete. */
-    const bool has_escape = may_have_colors && memchr(bytes.data, '\x1b', bytes.length) != NULL;
-    memcpy(buffers->line, bytes.data, bytes.length);
-    return sanitize(buffers->line, undouble_quotes(buffers->line, buffers->line + bytes.length),
-                    has_escape);
+    bool needs_cleaning = may_be_special && paste_has_special_bytes(bytes);
+    if (paste_may_have_margin(bytes)) {
+        bytes = paste_trim_margin(bytes);
+        needs_cleaning |= paste_starts_with_color(bytes);
+    }
+
+    char *at = buffers->line, *end = mempcpy(at, bytes.data, bytes.length);
+    if (needs_cleaning) {
+        bytes = paste_trim_margin(slice_between(at, paste_clean(at, end, &buffers->is_not_utf8)));
+        at += bytes.data - at;
+        end = at + bytes.length;
+    }
+
+    return sanitize(at, undouble_quotes(at, end));
 }
 
 /* ---- names ----------------------------------------------------------------------------------- */
@@ -99,25 +94,6 @@ static const char *skip_path(const char *at) {
     while (*at == '/' && at - first < 4 * NAME_BYTES_MAX)
         at = skip_name(at + 1);
     return at;
-}
-
-/* Returns true for a severity level such as "WARN" or "E". */
-static bool word_is_level(struct slice word) {
-    static const char *const levels[] = { "err",     "inf",    "wrn",    "dbg",    "log",
-                                          "info",    "warn",   "crit",   "note",   "error",
-                                          "debug",   "trace",  "fatal",  "panic",  "alert",
-                                          "notice",  "severe", "stdout", "stderr", "warning",
-                                          "critical" };
-    if (word.length == 1)
-        return strchr("IWEF", *word.data) != NULL;
-
-    for (size_t i = 0; word.length > 0 && i < COUNT_OF(levels); i++) {
-        if ((*word.data | 0x20) == *levels[i] && strlen(levels[i]) == word.length &&
-            strncasecmp(word.data, levels[i], word.length) == 0)
-            return true;
-    }
-
-    return false;
 }
 
 static bool is_plain_word(struct slice word) {
@@ -210,7 +186,7 @@ static const char *skip_prefix(const char *at, struct log_line *out) {
         return at;
     /* docker compose's prefix, unless the word is a number, or a level as in "INFO | text". */
     if (bar > end && bar[0] == '|' && (bar[1] == ' ' || bar[1] == '\0') && skip_digits(at) != end &&
-        !word_is_level(slice_between(at, end))) {
+        !label_is_level(slice_between(at, end))) {
         out->source = slice_between(at, end);
         return bar + 1 + (bar[1] == ' ');
     }
@@ -282,6 +258,35 @@ static bool timestamp_in_word(const char *word, bool first, struct timestamp *ti
     return false;
 }
 
+/* Returns true if there is a colon between digits, as in all timestamps but the epoch's.  Most
+ * lines of a stack trace have none. */
+static inline bool has_time_of_day(const char *line) {
+    for (const char *at = line; (at = strchr(at, ':')) != NULL; at++) {
+        if (at > line && is_digit(at[-1]) && is_digit(at[1]))
+            return true;
+    }
+
+    return false;
+}
+
+/* Returns true if a syslog line in another language begins at `at`.  A word that is no known month
+ * counts only before a host and a tag.  Leaves *out unchanged otherwise. */
+static bool find_localized(const char *at, struct timestamp *timestamp,
+                           struct found_timestamp *out) {
+    const char *end = is_letter(*at) || (unsigned char)*at >= 0x80
+                          ? timestamp_parse_localized(at, timestamp)
+                          : NULL;
+    if (end == NULL)
+        return false;
+
+    const char *host_end = skip_name(skip_blanks(end)), *tag_end = skip_path(skip_blanks(host_end));
+    if (timestamp->month == 0 && (*host_end != ' ' || (*tag_end != '[' && *tag_end != ':')))
+        return false;
+
+    *out = (struct found_timestamp){ at, end };
+    return true;
+}
+
 /* Returns true if there is a timestamp at `at` or after a few labels.  More labels are allowed
  * before the `outermost` timestamp. */
 static bool find_timestamp(const char *at, bool outermost, struct timestamp *timestamp,
@@ -300,21 +305,26 @@ static bool find_timestamp(const char *at, bool outermost, struct timestamp *tim
             return true;
     }
 
-    /* All other timestamps contain a colon, and most lines of a stack trace do not. */
-    if (!is_digit(*at) && strchr(at, ':') == NULL)
+    if (!is_digit(*at) && !has_time_of_day(at))
         return false;
 
     /* Fast path for a common label: a process id and role, "12:M ". */
     const char *colon = skip_digits(at);
     const bool has_process = *colon == ':' && is_upper(colon[1]) && colon[2] == ' ';
-    if (has_process)
-        at = colon + strlen(":M ");
+    if (has_process) {
+        /* Valkey's `log-timestamp-format milliseconds`. */
+        out->start = at = colon + strlen(":M ");
+        out->end = skip_digits(at) == at + 13 ? timestamp_parse_epoch(at, timestamp) : NULL;
+        if (out->end != NULL)
+            return true;
+    }
 
     for (int labels = has_process;; labels++) {
         const char *start = skip_blanks(at);
-        if (*start == '\0' || *start == '{')
+        if (*start == '\0' || *start == '{' || valkey_is_logfmt(start))
             return false;
-        if (timestamp_in_word(start, labels == 0, timestamp, out))
+        if (timestamp_in_word(start, labels == 0, timestamp, out) ||
+            (outermost && labels == 0 && find_localized(start, timestamp, out)))
             return true;
 
         const struct slice word = slice_between(start, out->end);
@@ -325,7 +335,7 @@ static bool find_timestamp(const char *at, bool outermost, struct timestamp *tim
         const char last = word.data[word.length - 1];
         const struct slice label = { word.data, word.length - (last == ':' && word.length > 1) };
         if (*label.data != '[' && last != ']' && is_plain_word(label) &&
-            memchr(label.data, '=', label.length) == NULL && !word_is_level(label))
+            memchr(label.data, '=', label.length) == NULL && !label_is_level(label))
             return false;
 
         at = out->end;
@@ -377,9 +387,9 @@ static void parse_padded_host(struct parser *self) {
     const char *tag = skip_blanks(host + name.length), *end = skip_name(tag);
     const char *next = skip_blanks(end);
     const bool matches = pid_first
-                             ? *end == ':' || word_is_level(slice_between(next, skip_name(next)))
+                             ? *end == ':' || label_is_level(slice_between(next, skip_name(next)))
                              : *next == '[' && text_starts_with(skip_digits(next + 1), "] (");
-    if (matches && end > tag && (name.length == 1 || !word_is_level(name)))
+    if (matches && end > tag && (name.length == 1 || !label_is_level(name)))
         set_source(self, name);
 }
 
@@ -410,16 +420,19 @@ static void skip_syslog_header(struct parser *self, struct timestamp *timestamp)
         end = skip_name(end + 1) + 1;
 
     const bool has_pid = end > tag && *end == '[' && *skip_digits(end + 1) == ']';
+    const char *tag_end = end;
     if (has_pid)
         end = skip_digits(end + 1) + 1;
     /* After other timestamps, only a PID distinguishes the header from a message.  A level in place
      * of the host means that it is not a header. */
     if (end == tag || *end != ':' || (end[1] != ' ' && end[1] != '\0') ||
         (!has_pid && timestamp->form != TIMESTAMP_SYSLOG) ||
-        word_is_level(slice_between(host, host_end)))
+        label_is_level(slice_between(host, host_end)))
         return;
 
     set_source(self, slice_between(host, host_end));
+    self->out->tag = slice_between(tag, tag_end);
+    self->out->pid = has_pid ? slice_between(tag_end + 1, end - 1) : (struct slice){};
     timestamp->form = TIMESTAMP_SYSLOG;
     self->at = end + 1;
 }
@@ -440,19 +453,23 @@ static void unwrap(struct parser *self, const struct record *record) {
     set_source(self, slice_between(start, to));
     if (record->tag.length > 0) {
         *to++ = ' ';
+        const char *tag = to;
         to = append(to, record->tag, NAME_BYTES_MAX);
+        self->out->tag = slice_between(tag, to);
 
         if (record->pid.length > 0) {
             *to++ = '[';
+            const char *pid = to;
             to = append(to, record->pid, NAME_BYTES_MAX);
+            self->out->pid = slice_between(pid, to);
             *to++ = ']';
         }
     }
 
     if (to > start)
         to = append(to, slice_of(": "), 2);
-    const struct slice line =
-        sanitize(to, append(to, record->message, LOG_LINE_BYTES - (size_t)(to - start)), true);
+    char *end = append(to, record->message, LOG_LINE_BYTES - (size_t)(to - start));
+    const struct slice line = sanitize(to, paste_clean(to, end, &self->buffers->is_not_utf8));
     self->before = (struct slice){};
     self->after_timestamp = start;
     self->at = to;
@@ -517,6 +534,21 @@ static bool find_next_timestamp(const struct parser *self, struct timestamp *tim
     return find_timestamp(self->at, out->timestamp_count == 0, timestamp, found);
 }
 
+/* Returns true for "12:M" and "[12]", which need not be tried as a label. */
+static inline bool is_process_id(const char *at) {
+    const char after = *skip_digits(at + (*at == '['));
+    return after == ':' || after == ']';
+}
+
+/* Returns true if a label may come next: at the start, or after the time of day that a process
+ * manager such as foreman puts before it. */
+static inline bool may_have_label(const struct parser *self) {
+    const struct log_line *out = self->out;
+    return out->label.name.length == 0 &&
+           (out->timestamp_count == 0 ||
+            (out->timestamp_count == 1 && out->timestamps->form == TIMESTAMP_TIME_ONLY));
+}
+
 /* Reads the next timestamp and skips the header of its wrapper.  Returns false if there is none. */
 static inline bool consume_timestamp(struct parser *self) {
     struct log_line *out = self->out;
@@ -524,6 +556,13 @@ static inline bool consume_timestamp(struct parser *self) {
     struct found_timestamp found;
     if (out->timestamp_count == TIMESTAMPS_MAX || !find_next_timestamp(self, timestamp, &found))
         return false;
+
+    if (found.start > self->at + 1 && may_have_label(self) && !is_process_id(self->at)) {
+        const struct label label = label_parse(self->at, found.start);
+        if (label.end != NULL && valkey_is_logfmt(label.end)) /* the timestamp is the record's */
+            return false;
+        out->label = label;
+    }
 
     out->timestamp_count++;
     out->timestamp_text = slice_between(found.start, found.end);
@@ -552,17 +591,22 @@ static inline const char *record_at(const char *at) {
     at = skip_blanks(at);
     if (is_digit(*at) && *skip_digits(at) == ':')
         at = skip_digits(at) + 1;
-    return *at == '{' && *skip_blanks(at + 1) == '"' ? at : NULL;
+    return (*at == '{' && *skip_blanks(at + 1) == '"') || valkey_is_logfmt(at) ? at : NULL;
 }
 
-/* Skips stern's `POD CONTAINER ` like skip_prefix().  This prefix has no delimiter, so it is
- * recognized only before a timestamp or a record. */
+/* Skips stern's `[NAMESPACE] POD CONTAINER ` like skip_prefix().  This prefix has no delimiter, so
+ * it is recognized only before a timestamp or a record. */
 static const char *skip_pod_prefix(const char *at, struct log_line *out) {
-    const struct slice pod = slice_between(at, skip_dns_label(at));
-    if (at[pod.length] != ' ' || !is_pod(pod))
+    if (!is_lower(*at) || strchr(at, '-') == NULL)
         return at;
 
-    const char *container = at + pod.length + 1, *end = skip_dns_label(container);
+    struct slice pod = slice_between(at, skip_dns_label(at));
+    if (at[pod.length] == ' ' && !is_pod(pod))
+        pod = slice_between(at + pod.length + 1, skip_dns_label(at + pod.length + 1));
+    if (pod.data[pod.length] != ' ' || !is_pod(pod))
+        return at;
+
+    const char *container = pod.data + pod.length + 1, *end = skip_dns_label(container);
     struct timestamp timestamp;
     struct found_timestamp found;
     if (end == container || *end != ' ' ||
@@ -570,7 +614,7 @@ static const char *skip_pod_prefix(const char *at, struct log_line *out) {
         return at;
 
     out->source = pod;
-    out->file_label = slice_between(at, end);
+    out->file_label = slice_between(pod.data, end);
     return end + 1;
 }
 
@@ -618,18 +662,35 @@ static void detect_collector(struct record *record) {
     }
 }
 
+/* If the record is Valkey's, makes the text that its default format has, and returns true. */
+static bool write_as_valkey(struct parser *self, const struct record *record) {
+    char *text = self->buffers->text;
+    const size_t header_bytes = valkey_write_header(record, text);
+    if (header_bytes == 0)
+        return false;
+
+    char *end = append(text + header_bytes, record->message, SIZE_MAX);
+    memset(end, 0, LOG_PADDING_BYTES);
+    self->out->text = slice_between(text, end);
+    self->out->separator_offset = (size_t)(strchr(text, '|') - text);
+    return true;
+}
+
 /* Makes the line's text from the JSON record at `start`: its message, then its other fields as
  * key=value.  Returns false if the record wraps another line, which is parsed next. */
 static bool flatten_record(struct parser *self, const char *start) {
     struct log_line *out = self->out;
     struct record record;
-    record_parse(start, self->writer_keys, &self->buffers->record, &record);
+    if (*start == '{')
+        record_parse(start, self->writer_keys, &self->buffers->record, &record);
+    else
+        valkey_parse_logfmt(start, &self->buffers->record, &record);
 
     /* Another record may follow on the same line.  After a truncated one, it is recognised by
      * starting with the same key. */
     const bool truncated = record.end == NULL;
     const char *next = truncated ? NULL : record_at(record.end);
-    const char *colon = truncated ? strchr(start, ':') : NULL;
+    const char *colon = truncated && *start == '{' ? strchr(start, ':') : NULL;
     if (colon != NULL)
         next = slice_find(slice_between(colon, self->end), slice_between(start, colon));
 
@@ -650,6 +711,9 @@ static bool flatten_record(struct parser *self, const char *start) {
 
     if (record.has_timestamp && out->timestamp_count < TIMESTAMPS_MAX)
         out->timestamps[out->timestamp_count++] = record.timestamp;
+    if ((record.may_wrap || *start != '{') && write_as_valkey(self, &record))
+        return true;
+
     out->plain = (struct slice){};
     if (!self->is_unwrapped)
         detect_collector(&record);
@@ -684,6 +748,29 @@ static bool flatten_record(struct parser *self, const char *start) {
 
 /* ---- whole lines ---- */
 
+/* Skips a label that hides a record, or a timestamp with a date and a message.  Returns false if
+ * there is none. */
+static bool skip_label(struct parser *self) {
+    /* A record ends with a brace or a quote. */
+    if (!may_have_label(self) || self->at >= self->end ||
+        (self->end[-1] != '}' && self->end[-1] != '"' && !has_time_of_day(self->at)))
+        return false;
+
+    const struct label label = label_parse(self->at, NULL);
+    struct timestamp timestamp;
+    struct found_timestamp found;
+    const bool hides_line = label.name.length > 0 &&
+                            (record_at(label.end) != NULL ||
+                             (find_timestamp(label.end, true, &timestamp, &found) &&
+                              timestamp.form != TIMESTAMP_TIME_ONLY && self->end - found.end > 1));
+    if (hides_line) {
+        self->out->label = label;
+        self->at = label.end;
+    }
+
+    return hides_line;
+}
+
 /* Strips the wrappers, outermost first.  Returns true if the innermost line is a record, in which
  * case its text is complete. */
 static bool strip_wrappers(struct parser *self) {
@@ -691,7 +778,7 @@ static bool strip_wrappers(struct parser *self) {
         const char *record = record_at(self->at);
         if (record != NULL && flatten_record(self, record))
             return true;
-        if (record == NULL && !consume_timestamp(self))
+        if (record == NULL && !consume_timestamp(self) && !skip_label(self))
             return false;
     }
 }
@@ -700,6 +787,9 @@ void line_parse(struct line_buffers *buffers, const char *writer_keys, struct sl
                 struct log_line *out) {
     out->file_label = (struct slice){};
     out->source = (struct slice){};
+    out->label = (struct label){};
+    out->tag = (struct slice){};
+    out->pid = (struct slice){};
     out->rest = (struct slice){};
     out->timestamp_text = (struct slice){};
     out->timestamp_count = 0;
@@ -743,7 +833,7 @@ void line_parse(struct line_buffers *buffers, const char *writer_keys, struct sl
                           : NULL;
     struct record record;
     record.end = NULL;
-    if (tab != NULL && record_at(tab) == tab + 1)
+    if (tab != NULL && tab[1] == '{' && record_at(tab) == tab + 1)
         record_parse(tab + 1, writer_keys, &buffers->record, &record);
     /* Flatten the record only if it is whole and reaches to the end of the line. */
     if (record.end != parser.end)
@@ -780,6 +870,32 @@ const char *line_find_embedded(const struct log_line *self) {
     }
 
     return NULL;
+}
+
+struct log_process line_process(const struct log_line *self, struct pool *names) {
+    /* The program's own id is a word before the timestamp: "12:M " or "[12] ". */
+    const char *text = self->text.data;
+    const char *end = text + (self->separator_offset != SIZE_MAX ? self->separator_offset : 0);
+    for (const char *word = text; word < end; word++) {
+        if (word > text && word[-1] != ' ' && word[-1] != ':')
+            continue;
+
+        const char *digits = word + (*word == '['), *after = skip_digits(digits);
+        const bool has_role = *after == ':' && is_upper(after[1]) && after + 3 == end;
+        if (after == digits || !(has_role || (*word == '[' && *after == ']' && after + 2 == end)))
+            continue;
+
+        /* A Sentinel, or a child that saves data, runs beside the server. */
+        const char role = has_role ? after[1] : '\0';
+        const bool is_server = role != 'X' && role != 'C';
+        return (struct log_process){ "", is_server ? (uint32_t)strtoul(digits, NULL, 10) : 0,
+                                     role };
+    }
+
+    return (struct log_process){
+        .program = pool_intern(names, self->tag),
+        .id = self->pid.length > 0 ? (uint32_t)strtoul(self->pid.data, NULL, 10) : 0,
+    };
 }
 
 /* ---- excerpts -------------------------------------------------------------------------------- */

@@ -15,12 +15,14 @@
 #include "logs/read/date_state.h"
 #include "logs/read/fact.h"
 #include "logs/read/input.h"
+#include "logs/read/label.h"
 #include "logs/read/list.h"
 #include "logs/read/matcher.h"
 #include "logs/read/reader_state.h"
 #include "logs/read/slice.h"
 #include "logs/read/stems.h"
 #include "logs/read/string_pool.h"
+#include "logs/read/time_options.h"
 #include "runtime/io/print.h"
 #include "runtime/threads/memory.h"
 
@@ -42,6 +44,25 @@ enum err log_reader_add_rules(struct log_reader *self, const char *path, const c
 
 bool log_reader_has_system(const struct log_reader *self, const char *system) {
     return matcher_has_system(self->matcher, system);
+}
+
+enum err log_reader_set_times(struct log_reader *self, const struct log_time_request *request,
+                              struct err_info *info) {
+    struct time_options *options = &self->time_options;
+    options->date_order = request->date_order;
+    self->has_time_options = request->months != NULL || request->zones != NULL ||
+                             request->date_order != DATE_ORDER_UNKNOWN;
+    if (request->months != NULL && !time_options_add_months(options, request->months, &self->pool))
+        return err_describe(
+            info, ERR_USAGE,
+            "--month: expected names and numbers, such as loka=10,marras=11, not `%s`",
+            text_excerpt(request->months, 100));
+    if (request->zones != NULL && !time_options_add_zones(options, request->zones, &self->pool))
+        return err_describe(info, ERR_USAGE,
+                            "--zone: expected offsets from UTC, such as +01:00 or "
+                            "PST=-08:00,IST=+05:30, not `%s`",
+                            text_excerpt(request->zones, 100));
+    return ERR_NONE;
 }
 
 void log_reader_close(struct log_reader *self) {
@@ -69,6 +90,8 @@ void log_reader_close(struct log_reader *self) {
     free(self->logs.data);
     free(self->skipped_paths.data);
     free(self->unread.data);
+    free(self->time_options.months.data);
+    free(self->time_options.zones.data);
     free(self->buffers);
     free(self);
 }
@@ -314,6 +337,8 @@ static void add_log(struct log_reader *self, const struct log_input *input, stru
     if (sibling != NULL)
         builder_shift_times(lines, -sibling->local_utc_offset_s * US_PER_S);
     log.has_zone = dates->has_zone || sibling != NULL;
+    log.unknown_zone = dates->is_local_offset_known || sibling != NULL ? NULL : dates->unknown_zone;
+    log.is_date_order_assumed = date_state_assumes_order(dates);
     log.has_year = origin->date_state.has_year;
     log.is_time_only = !origin->date_state.has_date;
 
@@ -378,6 +403,7 @@ const struct facts *log_reader_finish(struct log_reader *self) {
                 .path = input->path,
                 .stem = stems[i],
                 .source = sources[a],
+                .label = input->has_thread_labels ? "" : input->origins.data[a].label,
                 .file = (uint32_t)i,
                 .follows_gap = follows_gap,
             };
@@ -391,6 +417,7 @@ const struct facts *log_reader_finish(struct log_reader *self) {
     }
 
     free(stems);
+    label_name_sources(self->logs.data, self->logs.count, &self->pool);
     self->facts.logs = self->logs.data;
     self->facts.log_count = self->logs.count;
     self->facts.skipped_paths = self->skipped_paths.data;

@@ -17,12 +17,14 @@
 #include "logs/read/line.h"
 #include "logs/read/list.h"
 #include "logs/read/string_pool.h"
+#include "logs/read/time_options.h"
 #include "logs/read/timestamp.h"
 
-/* One process that wrote to an input: the lines with the same file and host in their prefix. */
+/* One process that wrote to an input: the lines with the same file, host and label in their prefix.
+ */
 struct origin {
-    const char *file_label, *source; /* as in `struct log_line`; interned */
-    size_t file_label_length, source_length;
+    const char *file_label, *source, *label; /* as in `struct log_line`; interned */
+    size_t file_label_length, source_length, label_length;
     struct date_state date_state;
     struct builder builder;
 };
@@ -58,14 +60,19 @@ struct log_input {
     uint64_t first_damaged_line_no;
     /* A timestamp alone on a line, which applies to the next line. */
     struct timestamp lone_timestamp;
-    uint64_t lone_timestamp_line_no; /* the line that lone_timestamp applies to; 0: none */
+    const char *lone_label; /* of that line, interned; NULL unless it was the previous line */
     /* The first few lines with a timestamp, then exponentially fewer. */
     LIST(struct sample) samples;
-    bool has_nul, has_escape; /* seen in the input so far; if not, lines are not scanned for them */
+    /* Seen in the input so far; if not, lines are not scanned for them. */
+    bool has_nul, has_special_bytes;
+    bool has_labels;
+    bool has_thread_labels; /* so its labels name no nodes */
+    bool has_unknown_month;
+    uint64_t newlines; /* until there is one, carriage returns count the lines */
     bool has_facts;
-    bool is_broken;   /* an archive that could not be fully decompressed */
-    bool is_unpacked; /* a tar or zip archive whose members are the next inputs */
-    bool needs_facts; /* not named like a log, so it only counts if it has facts */
+    bool is_broken;       /* an archive that could not be fully decompressed */
+    bool is_unpacked;     /* a tar or zip archive whose members are the next inputs */
+    bool needs_facts;     /* not named like a log, so it only counts if it has facts */
     bool is_meant_as_log; /* the user has passed it by name, or it is named like a log */
     bool is_unread;       /* it is in the reader's list of that name */
     /* Why the input is not a log, or NULL.  In a message, it follows the input's name. */
@@ -77,6 +84,8 @@ struct log_reader {
     struct matcher *matcher;
     struct line_buffers *buffers;
     struct pool pool;
+    struct time_options time_options;
+    bool has_time_options;
     LIST(struct log_input *) inputs;
     size_t origin_count, fact_count, member_count; /* totals of all inputs */
     LIST(struct fact) matches;                     /* of the current line */

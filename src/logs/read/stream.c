@@ -155,7 +155,8 @@ struct slice stream_read(struct stream *self) {
     self->is_drained = bytes.length == 0;
 
     size_t nuls = 0;
-    while (nuls < bytes.length && nuls < TAR_BLOCK_BYTES && bytes.data[bytes.length - 1 - nuls] == 0)
+    while (nuls < bytes.length && nuls < TAR_BLOCK_BYTES &&
+           bytes.data[bytes.length - 1 - nuls] == 0)
         nuls++;
     self->final_nuls = nuls + (nuls == bytes.length ? self->final_nuls : 0);
     return bytes;

@@ -24,7 +24,7 @@ struct stream_failure {
         STREAM_DAMAGED,        /* only the current member, if the next one can still be read */
     } kind;
     const char *format; /* that was being unpacked, as from stream_detect(), or "" */
-    char detail[160]; /* from the system or the library, as display text */
+    char detail[160];   /* from the system or the library, as display text */
 };
 
 struct archive_member {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/base/macros.h"
+#include "core/base/text.h"
 #include "core/base/time.h"
 #include "logs/read/fact.h"
 #include "logs/read/slice.h"
@@ -171,44 +172,54 @@ static const char *read_offset(const char *at, struct timestamp *out) {
     return at;
 }
 
-/* Reads a zone as a name, such as "UTC" or "CEST", and returns its end or NULL.  An ambiguous
- * name (CST, IST, BST), or one after a numeric zone, is skipped without setting the zone. */
+/* Reads a zone as a name, such as "UTC" or "CEST", and returns its end or NULL.  A name that has
+ * several meanings, or one that tzdata no longer has, leaves the zone unknown. */
 static const char *read_zone_name(const char *at, struct timestamp *out) {
-    enum { AMBIGUOUS = 99 };
+    enum { UNKNOWN = 9999 };
+    /* clang-format off */
     static const struct {
         char name[5];
-        int8_t hours;
-    } zones[] = { { "UTC", 0 },         { "GMT", 0 },        { "WET", 0 },   { "WEST", 1 },
-                  { "CET", 1 },         { "CEST", 2 },       { "EET", 2 },   { "EEST", 3 },
-                  { "MSK", 3 },         { "HKT", 8 },        { "JST", 9 },   { "KST", 9 },
-                  { "AEST", 10 },       { "AEDT", 11 },      { "NZST", 12 }, { "NZDT", 13 },
-                  { "EDT", -4 },        { "EST", -5 },       { "CDT", -5 },  { "MDT", -6 },
-                  { "MST", -7 },        { "PDT", -7 },       { "PST", -8 },  { "CST", AMBIGUOUS },
-                  { "IST", AMBIGUOUS }, { "BST", AMBIGUOUS } };
+        int16_t minutes;
+    } zones[] = {
+        { "UTC", 0 }, { "GMT", 0 }, { "WET", 0 }, { "WEST", 60 }, { "CET", 60 }, { "WAT", 60 },
+        { "CEST", 120 }, { "EET", 120 }, { "SAST", 120 }, { "CAT", 120 }, { "EEST", 180 },
+        { "MSK", 180 }, { "IDT", 180 }, { "EAT", 180 }, { "PKT", 300 }, { "WIB", 420 },
+        { "HKT", 480 }, { "AWST", 480 }, { "JST", 540 }, { "KST", 540 }, { "ACST", 570 },
+        { "AEST", 600 }, { "ACDT", 630 }, { "AEDT", 660 }, { "NZST", 720 }, { "NZDT", 780 },
+        { "NDT", -150 }, { "ADT", -180 }, { "NST", -210 }, { "EDT", -240 }, { "EST", -300 },
+        { "MDT", -360 }, { "MST", -420 }, { "PDT", -420 }, { "AKDT", -480 }, { "AKST", -540 },
+        { "HST", -600 },
+        { "ART", UNKNOWN }, { "AST", UNKNOWN }, { "BRT", UNKNOWN }, { "BST", UNKNOWN },
+        { "CDT", UNKNOWN }, { "CST", UNKNOWN }, { "GST", UNKNOWN }, { "ICT", UNKNOWN },
+        { "IST", UNKNOWN }, { "MYT", UNKNOWN }, { "PHT", UNKNOWN }, { "PST", UNKNOWN },
+        { "SGT", UNKNOWN }, { "SST", UNKNOWN }, { "TRT", UNKNOWN },
+    };
+    /* clang-format on */
     const char *end = at;
     while (is_upper(*end) && end - at < 4)
         end++;
-    /* A quick test before the search: all names have three letters, or four that end in T. */
-    if (end - at < 3 || is_word_char(*end) || (end[-1] != 'T' && end - at > 3))
+    /* A quick test before the search, which most levels fail. */
+    if (end - at < 3 || is_word_char(*end) ||
+        (end[-1] != 'T' && end[-1] != 'C' && end[-1] != 'K' && end[-1] != 'B'))
         return NULL;
 
     for (size_t i = 0; i < COUNT_OF(zones); i++) {
         if (*at != *zones[i].name || !slice_equals_string(slice_between(at, end), zones[i].name))
             continue;
-        if (out->has_zone || zones[i].hours == AMBIGUOUS)
+
+        out->zone_name = zones[i].name;
+        if (out->has_zone || zones[i].minutes == UNKNOWN)
             return end;
 
         out->has_zone = true;
-        out->utc_offset_s = zones[i].hours * 3600;
+        out->utc_offset_s = zones[i].minutes * 60;
         return end;
     }
 
     return NULL;
 }
 
-/* Reads the zone after a time: "Z", or an offset, a name or both.  Returns its end, or `at` if
- * there is none. */
-static const char *read_zone(const char *at, struct timestamp *out) {
+const char *timestamp_parse_zone(const char *at, struct timestamp *out) {
     if (*at == 'Z') {
         out->has_zone = true;
         return at + 1;
@@ -248,20 +259,13 @@ static const char *read_year_first(const char *at, struct timestamp *out) {
     if (has_t && (*at == '+' || *at == '-'))
         out->form = TIMESTAMP_SYSLOG;
 
-    return read_zone(at, out);
+    return timestamp_parse_zone(at, out);
 }
 
-/* Consumes a month in Chinese or Japanese notation: a number and U+6708. */
-static bool consume_numbered_month(const char **at, struct timestamp *out) {
-    return (consume_number(at, 2, 1, 12, &out->month) ||
-            consume_number(at, 1, 1, 9, &out->month)) &&
-           consume(at, '\xe6') && consume(at, '\x9c') && consume(at, '\x88');
-}
-
-/* Reads a timestamp such as "Mar  5 07:08:09", "Mar  5 07:08:09 UTC 2024" or "Mar 5, 2024 @
- * 07:08:09.250".  Returns its end, or NULL. */
-static const char *read_month_first(const char *at, struct timestamp *out) {
-    if (!(consume_month_name(&at, out) || consume_numbered_month(&at, out)) || !consume(&at, ' '))
+/* Reads the rest of a timestamp that begins with its month: "Mar  5 07:08:09", "Mar  5 07:08:09 UTC
+ * 2024" or "Mar 5, 2024 @ 07:08:09.250".  Returns its end, or NULL. */
+static const char *read_after_month(const char *at, struct timestamp *out) {
+    if (!consume(&at, ' '))
         return NULL;
 
     /* Syslog pads a day of one digit with a second blank. */
@@ -283,7 +287,7 @@ static const char *read_month_first(const char *at, struct timestamp *out) {
         return NULL;
 
     /* This is syslog's form, unless a year follows the time, as in the output of date(1). */
-    at = read_zone(at, out);
+    at = timestamp_parse_zone(at, out);
     const char *year = at;
     struct timestamp with_year = *out;
     if (out->year != 0 || !consume(&year, ' ') || !consume_year(&year, &with_year) ||
@@ -293,6 +297,53 @@ static const char *read_month_first(const char *at, struct timestamp *out) {
     *out = with_year;
     out->form = TIMESTAMP_PLAIN;
     return year;
+}
+
+/* Consumes a month in Chinese, Japanese or Korean notation: a number and the sign for a month. */
+static bool consume_numbered_month(const char **at, struct timestamp *out) {
+    if (!(consume_number(at, 2, 1, 12, &out->month) || consume_number(at, 1, 1, 9, &out->month)) ||
+        !(text_starts_with(*at, "月") || text_starts_with(*at, "월")))
+        return false;
+
+    *at += strlen("月");
+    return true;
+}
+
+static const char *read_month_first(const char *at, struct timestamp *out) {
+    return consume_month_name(&at, out) || consume_numbered_month(&at, out)
+               ? read_after_month(at, out)
+               : NULL;
+}
+
+const char *timestamp_parse_localized(const char *at, struct timestamp *out) {
+    enum { NAME_BYTES_MAX = 32 };
+    /* Danish, Dutch, French, German, Italian, Norwegian, Portuguese, Russian, Spanish and Swedish,
+     * as the C library abbreviates them. */
+    static const char *const months[] = {
+        "jan janv jän ene gen янв ",
+        "feb fev févr фев ",
+        "mar mars mrt mär мар ",
+        "apr april abr avr avril апр ",
+        "may mai maj mag mei мая ",
+        "jun juni juin giu июн ",
+        "jul juli juil lug июл ",
+        "aug ago août авг ",
+        "sep sept set сен ",
+        "oct okt ott out окт ",
+        "nov ноя ",
+        "dec des dez dic déc дек ",
+    };
+    char name[NAME_BYTES_MAX];
+    size_t length = 0;
+    for (; length < sizeof name && (is_letter(at[length]) || (unsigned char)at[length] >= 0x80);
+         length++)
+        name[length] = is_upper(at[length]) ? (char)(at[length] | 0x20) : at[length];
+
+    *out = (struct timestamp){ .month_name = { at, length } };
+    const char *end = length > 0 ? read_after_month(at + length + (at[length] == '.'), out) : NULL;
+    for (int i = 0; end != NULL && out->month == 0 && i < (int)COUNT_OF(months); i++)
+        out->month = slice_in_list((struct slice){ name, length }, months[i]) ? i + 1 : 0;
+    return end;
 }
 
 /* Reads a timestamp whose year comes last: "05 Mar 2024 07:08:09.250" (Redis, formerly without the
@@ -334,7 +385,7 @@ static const char *read_year_last(const char *at, struct timestamp *out) {
         return NULL;
 
     at = read_time_of_day(at, out);
-    return at != NULL ? read_zone(at, out) : NULL;
+    return at != NULL ? timestamp_parse_zone(at, out) : NULL;
 }
 
 /* Reads a timestamp whose date has 6 or 8 digits: "240305  7:08:09" (MySQL), "20240305
@@ -381,7 +432,7 @@ const char *timestamp_parse(const char *at, struct timestamp *out) {
 
     if (digits == 6 || digits == 8)
         return read_compact(at, digits, out);
-    if (at[digits] == '\xe6')
+    if ((unsigned char)at[digits] >= 0x80)
         return read_month_first(at, out);
     if (at[digits] != ':')
         return read_year_last(at, out);

@@ -3,6 +3,7 @@
 
 #include <stdint.h>
 
+#include "logs/read/log_reader.h"
 #include "logs/read/slice.h"
 
 enum timestamp_form {
@@ -22,10 +23,19 @@ struct timestamp {
     bool has_zone;
     bool is_order_ambiguous; /* day and month could be swapped: "03/05/2024" */
     int32_t utc_offset_s;    /* positive east of UTC */
+    const char *zone_name;   /* its abbreviation, or NULL; static */
+    struct slice month_name; /* only if it is not English; `month` is 0 if it is unknown */
 };
 
 /* Parses the timestamp that starts exactly at `at`.  Returns its end, or NULL if there is none. */
 const char *timestamp_parse(const char *at, struct timestamp *out);
+
+/* Like timestamp_parse(), for syslog's "Okt  3 07:08:09" in any language. */
+const char *timestamp_parse_localized(const char *at, struct timestamp *out);
+
+/* Parses the zone after a time: "Z", or an offset, a name or both.  Returns its end, or `at` if
+ * there is none. */
+const char *timestamp_parse_zone(const char *at, struct timestamp *out);
 
 /* Parses the epoch time that starts exactly at `at`, and returns its end or NULL.  Accepts s, ms,
  * µs or ns from 2001 on: "1709622489.25", "1.7096e+09". */

@@ -136,8 +136,79 @@ static bool has_unknown_offset(const struct analysis *analysis, uint8_t a, uint8
     return !clocks_offset_is_bounded(analysis, a, b) && !clocks_order_is_unknown(analysis, a, b);
 }
 
+/* Returns the first log that has entries and satisfies `predicate`, or NULL. */
+static const struct log *find_log(const struct analysis *analysis,
+                                  bool (*predicate)(const struct log *)) {
+    LIST_EACH (const struct log_entry, entry, &analysis->entries) {
+        if (predicate(entry->log))
+            return entry->log;
+    }
+
+    return NULL;
+}
+
+static bool has_zone(const struct log *log) {
+    return log->has_time && log->has_zone;
+}
+
+static bool lacks_zone(const struct log *log) {
+    return log->has_time && !log->has_zone && log->unknown_zone == NULL;
+}
+
+static bool has_assumed_date_order(const struct log *log) {
+    return log->is_date_order_assumed;
+}
+
+static bool has_label(const struct log *log) {
+    return *log->label != '\0';
+}
+
+void caveats_describe_times(const struct log_formatter *formatter, caveat_sink *add,
+                            void *context) {
+    const struct analysis *analysis = formatter->analysis;
+    const struct log *logs = analysis->facts->logs, *end = logs + analysis->facts->log_count;
+    for (const struct log *log = logs; log < end; log++) {
+        const char *zone = log->unknown_zone;
+        const struct log *first = logs;
+        while (zone != NULL && first->unknown_zone != zone)
+            first++;
+        if (zone != NULL && first == log)
+            add(context,
+                text_temp("The time zone %s in %s is ambiguous, so its times are taken as "
+                          "written. Give its offset from UTC with --zone %s=+HH:MM or "
+                          "-HH:MM.",
+                          zone, text_excerpt(log_format_path(formatter, log->path), 200), zone));
+    }
+
+    const struct log *log = find_log(analysis, lacks_zone);
+    if (log != NULL && find_log(analysis, has_zone) != NULL)
+        add(context, text_temp("Unlike other logs, %s has no time zone, so it is taken as UTC. "
+                               "Give its offset from UTC with --zone +HH:MM or -HH:MM.",
+                               text_excerpt(log_format_path(formatter, log->path), 200)));
+
+    log = find_log(analysis, has_assumed_date_order);
+    if (log != NULL)
+        add(context, text_temp("The dates in %s are ambiguous, and are read with the month first. "
+                               "Choose with --date-order day-first or month-first.",
+                               text_excerpt(log_format_path(formatter, log->path), 200)));
+}
+
+static void add_warning(void *document, const char *sentence) {
+    document_add_text(document, BLOCK_ITEM, TONE_PLAIN, sentence);
+}
+
 void caveats_add_warnings(struct document *out, const struct log_formatter *formatter) {
     const struct analysis *analysis = formatter->analysis;
+    caveats_describe_times(formatter, add_warning, out);
+
+    for (uint8_t node = 0; node < analysis->node_count; node++) {
+        if (!analysis->nodes[node].has_time && !analysis->nodes[node].is_mixed)
+            document_add(
+                out, BLOCK_ITEM,
+                "The log of %s has no usable timestamp, so it is not used to find leaders.",
+                log_format_node(formatter, node).data);
+    }
+
     struct text mixed = text_local(1024);
     for (uint8_t node = 0; node < analysis->node_count; node++) {
         if (analysis->nodes[node].is_mixed)
@@ -163,6 +234,11 @@ static void add_node_caveats(struct caveats *self) {
     const struct analysis *analysis = self->analysis;
     if (analysis->node_count == 1 && !analysis->nodes->is_mixed)
         add_caveat(self, "All lines are assumed to be from one node.");
+
+    const struct log *log = find_log(analysis, has_label);
+    if (log != NULL)
+        add_caveat(self, "The label before each line, such as %s in %s, is taken to name its node.",
+                   log->label, log_format_path(self->formatter, log->path));
 
     struct node_pairs pairs = find_pairs(self->formatter, share_name);
     if (pairs.count > 0)
@@ -201,6 +277,10 @@ size_t caveats_add(struct document *out, const struct log_formatter *formatter, 
     for (size_t i = 0; i < facts->log_count; i++)
         add_log_caveats(&self, &facts->logs[i]);
 
+    if (facts->not_utf8_path != NULL)
+        add_caveat(&self, "%s:%llu is not UTF-8. A rule may miss such a line.",
+                   log_format_path(formatter, facts->not_utf8_path),
+                   (unsigned long long)facts->not_utf8_line_no);
     if (facts->skipped_count > 0)
         add_caveat(&self, "%s %s, and was skipped%s.",
                    log_format_path(formatter, facts->skipped_paths[0]), facts->skip_reason,

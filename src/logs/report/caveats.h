@@ -14,3 +14,8 @@ void caveats_add_warnings(struct document *out, const struct log_formatter *form
 /* Adds the `limit` most important caveats about missing log files, clocks, other elections and
  * unread lines.  Returns the total number of caveats, including those not added. */
 size_t caveats_add(struct document *out, const struct log_formatter *formatter, size_t limit);
+
+typedef void caveat_sink(void *context, const char *sentence);
+
+/* Calls `add` for each assumption about a zone or a date that an option can replace. */
+void caveats_describe_times(const struct log_formatter *formatter, caveat_sink *add, void *context);

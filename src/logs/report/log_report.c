@@ -56,7 +56,7 @@ static void add_counts(const struct log_report *self) {
     const size_t changes = analysis->changes.count, problems = analysis->problems.count;
     document_add(self->out, BLOCK_VERDICT,
                  "\t%s%zu leadership period%s%s, %zu event%s, %zu known problem%s.",
- analysis->facts->unread_count > 0 ? "In what was read: " : "", leaderships,
+                 analysis->facts->unread_count > 0 ? "In what was read: " : "", leaderships,
                  plural(leaderships),
                  overlaps > 0 ? text_temp(" with %zu overlap%s", overlaps, plural(overlaps)) : "",
                  changes, plural(changes), problems, plural(problems));
@@ -259,7 +259,7 @@ void log_report_add(struct document *out, const struct analysis *analysis,
                                .changes = 20,
                                .problems_per_cause = 4,
                                .notes = 6,
- .unread_files = 10 },
+                               .unread_files = 10 },
         [LOG_REPORT_ALL] = { SIZE_MAX, SIZE_MAX, SIZE_MAX, SIZE_MAX, SIZE_MAX, SIZE_MAX },
     };
     const struct log_report self = { out, analysis, log_formatter_of(analysis), limits[detail] };

@@ -6,6 +6,7 @@
 #include "core/base/calendar.h"
 #include "core/base/text.h"
 #include "logs/analysis/clocks.h"
+#include "logs/report/caveats.h"
 #include "logs/report/log_format.h"
 #include "runtime/io/writer.h"
 
@@ -223,6 +224,10 @@ static void put_unread_files(struct writer *out, const struct facts *facts) {
     writer_end(out);
 }
 
+static void put_sentence(void *out, const char *sentence) {
+    writer_string(out, NULL, sentence);
+}
+
 static void put_source(const struct json_report *self) {
     const struct analysis *analysis = self->analysis;
     struct writer *out = self->out;
@@ -246,7 +251,14 @@ static void put_source(const struct json_report *self) {
     }
     writer_end(out);
 
-    writer_put(out, "zone_known", self->formatter.log->has_zone);
+    writer_begin(out, "time_warnings", '[');
+    caveats_describe_times(&self->formatter, put_sentence, out);
+    writer_end(out);
+
+    bool is_zone_known = self->formatter.log->has_zone;
+    LIST_EACH (const struct log_entry, entry, &analysis->entries)
+        is_zone_known &= entry->log->unknown_zone == NULL;
+    writer_put(out, "zone_known", is_zone_known);
     writer_put(out, "year_known", self->formatter.log->has_year);
     writer_begin(out, "lines", '{');
     writer_put(out, "read", analysis->facts->lines);

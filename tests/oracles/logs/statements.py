@@ -21,7 +21,7 @@ NAMES = {"follows", "names", "other-leader"}
 ENDS = HAS_LED | {"follower", "stop", "crashed", "lost"}
 CHANGES = CLAIMS | NAMES | ENDS | {"leaderless", "pre-vote", "candidate", "start"}
 PROBLEMS = {"cause", "request", "obstacle", "symptom"}
-LISTS_OF_NAMES = ("nodes", "other_groups", "mixed_logs", "unknown_order", "unread")
+LISTS_OF_NAMES = ("nodes", "other_groups", "mixed_logs", "unknown_order", "unread", "time_warnings")
 
 
 class UnsupportedStatement(Exception):

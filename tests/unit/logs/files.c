@@ -267,8 +267,8 @@ TEST(an_archive_is_recognised_by_its_bytes_and_read_as_far_as_it_goes) {
 
 TEST(no_cut_of_an_archive_goes_unnoticed) {
     enter_dir();
-    assert_int_equal(system("head -n 40 A.log > x.log; cp x.log y.log; tar cf whole.tar x.log y.log"),
-                     0);
+    assert_int_equal(
+        system("head -n 40 A.log > x.log; cp x.log y.log; tar cf whole.tar x.log y.log"), 0);
     FOR_EACH (packer, "cat", "gzip", "xz -0", "bzip2", "zstd", "zip -q - x.log y.log") {
         if (system(text_temp("%s < whole.tar > cut 2> /dev/null", packer)) != 0)
             continue; /* it is not installed */
@@ -277,7 +277,8 @@ TEST(no_cut_of_an_archive_goes_unnoticed) {
         struct stat file;
         assert_int_equal(stat("cut", &file), 0);
         const bool is_tar = text_equal(packer, "cat");
-        for (off_t bytes = file.st_size - 1; bytes > 0; bytes -= is_tar ? 1 + (bytes - 1) % 256 : 7) {
+        for (off_t bytes = file.st_size - 1; bytes > 0;
+             bytes -= is_tar ? 1 + (bytes - 1) % 256 : 7) {
             assert_int_equal(truncate("cut", bytes), 0);
             assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
             (void)log_files_read(reader, "cut", &info);
