@@ -6,9 +6,12 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "core/base/require.h"
+
 #ifdef __linux__
 void netlink_begin(struct netlink_request *self, uint16_t type, uint16_t flags, const void *fixed,
                    size_t bytes) {
+    REQUIRE(bytes <= sizeof self->body);
     *self =
         (struct netlink_request){ .head = { .nlmsg_len = (uint32_t)NLMSG_SPACE(bytes),
                                             .nlmsg_type = type,
@@ -18,6 +21,7 @@ void netlink_begin(struct netlink_request *self, uint16_t type, uint16_t flags, 
 
 struct rtattr *netlink_add(struct netlink_request *self, uint16_t type, const void *value,
                            size_t bytes) {
+    REQUIRE(bytes <= sizeof self->body && self->head.nlmsg_len + RTA_SPACE(bytes) <= sizeof *self);
     struct rtattr *out = (struct rtattr *)((char *)self + self->head.nlmsg_len);
     *out = (struct rtattr){ .rta_type = type, .rta_len = (uint16_t)RTA_LENGTH(bytes) };
     memcpy(RTA_DATA(out), value, bytes);

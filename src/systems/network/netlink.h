@@ -14,7 +14,7 @@ struct netlink_request {
 /* Starts a request of `type` (RTM_...) with its fixed header.  `flags` is NLM_F_CREATE or 0. */
 void netlink_begin(struct netlink_request *self, uint16_t type, uint16_t flags, const void *fixed,
                    size_t bytes);
-/* Appends an attribute and returns it, for netlink_end_nested(). */
+/* Appends an attribute, which must fit, and returns it for netlink_end_nested(). */
 struct rtattr *netlink_add(struct netlink_request *self, uint16_t type, const void *value,
                            size_t bytes);
 /* Nests all attributes added after `outer` inside it. */
