@@ -260,13 +260,15 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
 
     mark_path(self, self->path, found.step_count);
     check->uses_sets = false;
-    struct search_limits shallow_limits =
-        *limits; /* the first pass has not looked for stuck states */
-    shallow_limits.states_max = scale * check->config.first_pass_states;
-    /* If only recovery is in question, try the shallow states first.  UINT64_MAX makes
-     * shallow_limits count as the user's limit, so that recovery is checked. */
-    if (safe)
+
+    /* If only recovery is in question, try the shallow states first: the first pass has not looked
+     * for stuck states.  UINT64_MAX makes the limit count as the user's, so that recovery is
+     * checked. */
+    if (safe) {
+        struct search_limits shallow_limits = *limits;
+        shallow_limits.states_max = scale * check->config.first_pass_states;
         search_reduced(self, shallow_limits, UINT64_MAX);
+    }
     if (!safe || check->violated_property == PROPERTY_COUNT)
         (void)search_states(self, *limits, scale * SET_PASS_STATES, SEARCH_GUIDED);
     /* Do not report an internal limit as the user's. */

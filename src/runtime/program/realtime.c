@@ -58,7 +58,7 @@ struct realtime_node {
     enum response_status status; /* unless RESPONSE_COMPLETE, the program has failed */
     bool was_overdue;            /* something has been due from it since the last check */
     struct response_timer timer; /* runs from the second such check on */
-    enum response_status expiry; /* result of the timer's last check */
+    enum response_expiry expiry; /* result of the timer's last check */
     uint64_t consumed_bytes;     /* bytes read from stdin, as of the last check */
     struct response early_lines; /* lines written before cluster time started */
     size_t early_offset;         /* offset of the next early line */
@@ -191,9 +191,9 @@ static void check_timeout(struct realtime *self, uint8_t id) {
         node->was_overdue = true; /* nearly all programs respond before the next check */
     } else if (node->timer.timeout_ns == 0) {
         response_timer_start(&node->timer, process, timeout_ns_of(failure), TIMEOUT_CHECK_NS);
-    } else if (node->expiry == RESPONSE_TIMED_OUT) {
+    } else if (node->expiry == EXPIRY_TIMED_OUT) {
         node->status = failure;
-    } else if (node->expiry == RESPONSE_CPU_STARVED && self->base.failure == ERR_NONE) {
+    } else if (node->expiry == EXPIRY_CPU_STARVED && self->base.failure == ERR_NONE) {
         self->base.failure = response_starved_error(header_node_name(&self->host.header, id).data,
                                                     &self->base.failure_info);
     }

@@ -140,8 +140,8 @@ static enum response_status read_slow_response(struct response *self, struct pro
         if (self->line_count > 0 && timer->timeout_ns > RESPONSE_TIMEOUT_NS) /* it has started up */
             restart_timeout(wait, process, RESPONSE_TIMEOUT_NS, 0);
 
-        const enum response_status expiry = response_timer_check(timer);
-        const bool is_expired = expiry != RESPONSE_COMPLETE;
+        const enum response_expiry expiry = response_timer_check(timer);
+        const bool is_expired = expiry != EXPIRY_NONE;
         if (timer->timeout_ns > RESPONSE_TIMEOUT_NS && timer->used_ns >= RESPONSE_TIMEOUT_NS)
             response_notify_slow_init(process->launcher);
 
@@ -150,7 +150,7 @@ static enum response_status read_slow_response(struct response *self, struct pro
         if (status != RESPONSE_TIMED_OUT || response_is_cancelled(process))
             return status;
         if (is_expired)
-            return expiry;
+            return expiry == EXPIRY_TIMED_OUT ? RESPONSE_TIMED_OUT : RESPONSE_CPU_STARVED;
     }
 }
 

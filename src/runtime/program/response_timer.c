@@ -16,19 +16,19 @@ void response_timer_start(struct response_timer *self, const struct process *pro
     program_clock_restart(&self->clock, process);
 }
 
-enum response_status response_timer_check(struct response_timer *self) {
+enum response_expiry response_timer_check(struct response_timer *self) {
     if (self->timeout_ns == 0)
-        return RESPONSE_COMPLETE;
+        return EXPIRY_NONE;
 
     self->used_ns = self->spent_ns + program_clock_read_ns(&self->clock);
     if (self->used_ns >= self->timeout_ns)
-        return RESPONSE_TIMED_OUT;
+        return EXPIRY_TIMED_OUT;
 
     const struct launcher *launcher = self->clock.process->launcher;
     const int64_t real_ns = self->spent_ns + self->clock.last_read_ns - self->clock.start_ns;
     if (real_ns < self->limit_ns)
-        return RESPONSE_COMPLETE;
-    return launcher->assumes_quiet_machine ? RESPONSE_TIMED_OUT : RESPONSE_CPU_STARVED;
+        return EXPIRY_NONE;
+    return launcher->assumes_quiet_machine ? EXPIRY_TIMED_OUT : EXPIRY_CPU_STARVED;
 }
 
 void response_timer_stop(struct response_timer *self) {

@@ -8,6 +8,12 @@
 #include "runtime/program/program_clock.h"
 #include "runtime/program/response.h"
 
+enum response_expiry {
+    EXPIRY_NONE, /* keep waiting; also if the timer is stopped */
+    EXPIRY_TIMED_OUT,
+    EXPIRY_CPU_STARVED, /* see response_read() */
+};
+
 struct response_timer {
     int64_t timeout_ns; /* 0: stopped */
     int64_t spent_ns;   /* part of the timeout used before `clock` started */
@@ -22,13 +28,11 @@ struct response_timer {
 void response_timer_start(struct response_timer *self, const struct process *process,
                           int64_t timeout_ns, int64_t spent_ns);
 
-/* Returns RESPONSE_TIMED_OUT or RESPONSE_CPU_STARVED (see response_read()) if the timer has
- * expired, and RESPONSE_COMPLETE if it has not or is stopped.  Call about twice a second, or more
- * often.
+/* Returns whether the timer has expired, and why.  Call about twice a second, or more often.
  *
  * On a busy machine this call takes long, and the program may respond meanwhile.  So read its
  * output once more before acting on the result. */
-enum response_status response_timer_check(struct response_timer *self);
+enum response_expiry response_timer_check(struct response_timer *self);
 
 /* Leaves *self zeroed.  No-op if it is zeroed already. */
 void response_timer_stop(struct response_timer *self);

@@ -73,6 +73,8 @@ static bool has_shared_mapping(pid_t pid, const char *dir) {
 
 struct disk_bypasses disk_find_bypasses(const char *dir) {
     struct disk_bypasses found = {};
+    /* Our ID has one digit in the sandbox's /proc, and more in the machine's, which would list
+     * processes that are not the node's. */
     char own_pid[2];
     DIR *proc = readlink("/proc/self", own_pid, sizeof own_pid) == 1 ? opendir("/proc") : NULL;
     if (proc == NULL)
