@@ -19,11 +19,15 @@ static const struct option_row do_options[] = {
     {},
 };
 
+struct reply_text {
+    char data[512];
+};
+
 /* Returns `value` if it is a string, and otherwise "-". */
-static struct err_info string_of(const char *value) {
-    struct err_info decoded = { .text = "-" };
+static struct reply_text string_of(const char *value) {
+    struct reply_text decoded = { "-" };
     if (value != NULL && json_type_of(value) == JSON_STRING) {
-        struct text text = text_init(decoded.text, sizeof decoded.text);
+        struct text text = text_init(decoded.data, sizeof decoded.data);
         json_decode_string(value, &text);
     }
 
@@ -39,17 +43,17 @@ static const char *list_of(const char *reply, const char *name) {
 static void print_commands(const char *reply) {
     struct json_member command;
     for (const char *cursor = list_of(reply, "commands"); json_next(&cursor, &command);)
-        print(stdout, "%s\n", string_of(command.value).text);
+        print(stdout, "%s\n", string_of(command.value).data);
 }
 
 static void print_nodes(const char *reply) {
     struct json_member node;
     for (const char *cursor = list_of(reply, "nodes"); json_next(&cursor, &node);) {
         if (json_type_of(node.value) == JSON_OBJECT)
-            print(stdout, "%s  %-10s  %-6s  %s\n", string_of(json_find(node.value, "name")).text,
-                  string_of(json_find(node.value, "address")).text,
-                  string_of(json_find(node.value, "state")).text,
-                  string_of(json_find(node.value, "role")).text);
+            print(stdout, "%s  %-10s  %-6s  %s\n", string_of(json_find(node.value, "name")).data,
+                  string_of(json_find(node.value, "address")).data,
+                  string_of(json_find(node.value, "state")).data,
+                  string_of(json_find(node.value, "role")).data);
     }
 }
 
@@ -86,7 +90,7 @@ static int do_main(const struct options *options) {
     (void)fflush(stdout);
     if (code != EXIT_PASS)
         print(stderr, "ringleader: %s: %s\n", code == EXIT_VIOLATED ? "not met" : "do",
-              string_of(json_find(call.reply, "error")).text);
+              string_of(json_find(call.reply, "error")).data);
     return (int)code;
 }
 
