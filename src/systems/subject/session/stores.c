@@ -54,8 +54,10 @@ static const struct builtin *find_builtin(const char *word) {
 }
 
 enum err stores_find(const char *command, struct adapter_file *out, struct err_info *info) {
-    struct text word = text_local(PROGRAM_BYTES);
+    struct text word = text_local_exact(PROGRAM_BYTES);
     text_append_n(&word, command, strcspn(command, " "));
+    if (word.truncated)
+        return err_describe(info, ERR_USAGE, "--store: the name is too long");
 
     if (find_builtin(word.data) != NULL) {
         adapter_file_from_builtin(find_builtin(word.data), command, out);
