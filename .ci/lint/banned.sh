@@ -12,6 +12,7 @@ pthread_(cancel|kill|detach|exit) | - | end a thread by its wake descriptor and 
 v?snprintf | src/core/base/(text|require)[.]c | it truncates silently: text_format() or text_format_exact()
 (s?rand|rand_r|s?random|[dejlmn]rand48|arc4random[a-z_]*) | - | core/base/rng.h is the only source of random numbers
 (malloc|calloc|realloc|strn?dup|open_memstream) | src/runtime/threads/memory[.]c | the functions of runtime/threads/memory.h cannot fail
+(rename(at2?)?|creat|freopen) | src/runtime/io/output_file[.]c | runtime/io/output_file.h replaces a file whole or not at all
 alloca | - | everything is bounded: an array with a _MAX
 signal | - | sigaction
 u?sleep | - | wait in poll, with a deadline
@@ -19,7 +20,7 @@ u?sleep | - | wait in poll, with a deadline
 (setjmp|longjmp|siglongjmp) | - | return an error
 assert | - | REQUIRE of core/base/require.h stays on in every build
 (secure_)?getenv | src/(runtime/(io|session)|cli|tui|harness/worker_pool)/|src/systems/(node/(sandbox_io|member)|subject/session/adapter_file)[.]c | read the environment in io, session, cli or tui
-(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(runtime/io/print|runtime/session/trace_file|campaign/scratch|harness/worker_pool/worker)[.]c|src/tui/draw/ | print() of runtime/io/print.h: untrusted text may contain escape sequences
+(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(runtime/io/(print|output|output_file)|runtime/session/trace_file|harness/worker_pool/worker)[.]c|src/tui/draw/ | print() of runtime/io/print.h: untrusted text may contain escape sequences
 (exit|_exit|_Exit|quick_exit|abort) | src/(runtime/(io/interrupt|threads/memory)|runtime/session/|cli/|harness/worker_pool/|tui/|web/)|src/systems/(node/(container|foreground|sandbox_io|member|member_exec|supervisor)|clock/member_clock|network/forwarder)[.]c | return an error, or REQUIRE'
 
 # shellcheck disable=SC2046,SC2016

@@ -144,6 +144,9 @@ void run_execute(const struct run_spec *spec, const struct run_observer *observe
 /* Returns true after a signal, the deadline, a write error on stdout, or cancellation. */
 bool run_must_stop(const struct run_spec *spec);
 
+/* Returns false if the run did not start, or if an error or a signal ended it before any failure.
+ */
+bool run_has_result(const struct run_result *result);
 /* Sets *out to the result of a run that could not be executed. */
 void run_result_from_error(enum err err, const struct err_info *info, struct run_result *out);
 

@@ -29,7 +29,8 @@ struct save_dir {
 bool save_is_failed_start(const struct campaign_run *run);
 
 /* Saves a finished run, loads entry->record, and adds the directory to results->saved_dirs.  If
- * entry->scenario is NULL, the saved scenario consists of the run's recorded commands. */
+ * entry->scenario is NULL, the saved scenario consists of the run's recorded commands.  A run
+ * without a result replaces no earlier one. */
 void save_run(struct save_dir *self, struct results *results, struct entry *entry,
               struct campaign_run *run);
 
@@ -37,9 +38,9 @@ void save_run(struct save_dir *self, struct results *results, struct entry *entr
  * trace. */
 void save_create_dir(struct save_dir *self, struct results *results);
 /* Writes the report into the already created directory.  The file name includes the shard, since
- * shards may share a directory. */
+ * shards may share a directory.  Without a result, it replaces no earlier report. */
 void save_campaign_report(struct save_dir *self, const struct document *report,
-                          struct shard_number shard);
+                          struct shard_number shard, bool has_result);
 
 /* save_load_record() loads entry->record from the run's trace, unless it is already set.
  * save_trace() copies the trace to `path`.  Both return I/O errors and those of

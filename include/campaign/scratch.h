@@ -27,7 +27,7 @@ void scratch_save_logs(const struct run_spec *spec, const struct engine *engine)
 /* Returns true if any node has logged something. */
 bool scratch_has_logs(const struct scratch *self);
 
-/* Copies a file.  Errors: ERR_READ, ERR_WRITE. */
+/* Copies a file; "-" is stdout.  Errors: ERR_READ, ERR_WRITE. */
 enum err scratch_copy_file(const char *from, struct overwrite_policy overwrite, const char *to,
                            struct err_info *info);
 

@@ -68,7 +68,7 @@ enum { JOBS_MAX = 256 };
 /* Options shared by several commands. */
 /* clang-format off */
 #define FORCE_OPTION \
-    { "force", "", "overwrite existing files", \
+    { "force", "", "also overwrite files that ringleader did not write", \
       .requires_one_of = WORD_LIST("trace", "report", "record", "keep") }
 #define QUIET_OPTION \
     { "quiet", "", "print only failures and the verdict", .letter = 'q', .needs = NEEDS(VERDICT) }

@@ -25,7 +25,8 @@ struct report_request {
     const char *paths[PARSED_OPTIONS_MAX]; /* the files to write, all different */
     int path_count;
     struct overwrite_policy overwrite;
-    bool is_quiet; /* do not print the report's location */
+    bool keeps_earlier; /* there is no result, so no earlier report is replaced */
+    bool is_quiet;      /* do not print the report's location */
     struct command_line line;
 };
 

@@ -114,6 +114,8 @@ static enum err export_run(const struct reporter_request *request, struct entry 
     char path[PATH_MAX];
     if (reporter_trace_path(request, entry->group, path, info) != ERR_NONE)
         return ERR_WRITE;
+    if (!run_has_result(&run->result) && output_keep_earlier(path))
+        return ERR_NONE;
     return save_trace(run, request->report.overwrite, path, info);
 }
 
@@ -179,17 +181,42 @@ static void print_results(struct reporter *self) {
     output_record_error(out);
 }
 
+static bool is_result(const struct results *results, const struct entry *entry) {
+    if (entry->is_measured)
+        return entry->cause != CAUSE_NOT_STARTED;
+
+    /* A search has a verdict, but no metrics. */
+    return entry->exit_code == EXIT_PASS || entry->exit_code == EXIT_VIOLATED ||
+           (entry->exit_code == EXIT_INCONCLUSIVE && results->ending < ENDING_INTERRUPTED &&
+            entry->cause != CAUSE_INTERRUPTED && entry->cause != CAUSE_BUSY_MACHINE);
+}
+
+/* Returns false if the runs did not start, or were stopped before any had a verdict. */
+static bool has_any_result(const struct results *results) {
+    size_t skipped = 0;
+    for (size_t i = 0; i < results->count; i++) {
+        if (results->entries[i]->is_skipped)
+            skipped++;
+        else if (is_result(results, results->entries[i]))
+            return true;
+    }
+
+    return skipped == results->count && results->ending < ENDING_INTERRUPTED;
+}
+
 static void write_reports(struct reporter *self) {
     const bool has_dir = self->save.path[0] != '\0';
     if (!has_dir && self->request.report.path_count == 0)
         return;
 
+    const bool has_result = has_any_result(&self->results);
     struct document report = {};
+    self->request.report.keeps_earlier = !has_result;
     self->results.kind->describe(&self->results, FOR_REPORT, &report);
     self->write_error_exit = exit_code_most_severe(
         self->write_error_exit, report_files_write(&self->request.report, &report));
     if (has_dir)
-        save_campaign_report(&self->save, &report, self->results.shard);
+        save_campaign_report(&self->save, &report, self->results.shard, has_result);
     document_free(&report);
 }
 
@@ -219,6 +246,8 @@ static int finish(struct reporter *self) {
         print_results(self);
     write_reports(self);
     print_saved(self);
+    if (self->request.save_path != NULL && self->save.err != ERR_NONE)
+        self->write_error_exit = exit_code_most_severe(self->write_error_exit, EXIT_ENVIRONMENT);
 
     const int exit = exit_code_most_severe(self->results.exit_code, self->write_error_exit);
     if (exit != self->results.exit_code && self->request.format == RESULTS_TEXT)

@@ -26,6 +26,8 @@
 #include "core/trace/summary.h"
 #include "report/incident_summary.h"
 #include "runtime/io/interrupt.h"
+#include "runtime/io/output.h"
+#include "runtime/io/output_file.h"
 #include "runtime/program/response.h"
 #include "runtime/session/engine.h"
 #include "runtime/session/session.h"
@@ -47,7 +49,10 @@ struct run {
     struct trace_file scratch;
     bool has_plain_failure; /* a violation, or a failed ordinary expectation */
     bool is_interrupted;
-    struct session session; /* must be last: it is large, and run_execute() does not zero it */
+
+    /* These are large, so run_execute() does not zero them. */
+    struct session session;
+    struct output_file trace_output; /* set only if spec->trace_path is */
 };
 
 /* ---- failures ---- */
@@ -176,6 +181,12 @@ static void add_error(struct run_result *result, enum err err, const struct err_
     result->verdict.summary.machine_busy |= err == ERR_BUSY;
 }
 
+bool run_has_result(const struct run_result *result) {
+    return result->has_started && result->cause != CAUSE_ERROR &&
+           result->cause != CAUSE_INTERRUPTED &&
+           (result->err == ERR_NONE || result->verdict.exit == EXIT_VIOLATED);
+}
+
 void run_result_from_error(enum err err, const struct err_info *info, struct run_result *out) {
     *out =
         (struct run_result){ .verdict.summary = summary_unmeasured(), .property = PROPERTY_COUNT };
@@ -227,6 +238,23 @@ static bool was_too_busy_to_start(const struct run *self) {
     return busy_explains_overrun(&self->session.monitor.state.busy, &miss);
 }
 
+static void close_trace(struct run *self) {
+    struct run_result *result = self->result;
+    struct err_info info = {};
+    if (self->spec->trace_path == NULL || self->spec->recording != NULL)
+        return;
+
+    /* The session has made a failed write its own error. */
+    const int write_errno = self->session.trace.write_errno;
+    const enum err err =
+        output_close_stream(&self->trace_output, run_has_result(result), write_errno, &info);
+    if (err == ERR_NONE || result->err != ERR_NONE || write_errno != 0)
+        return;
+
+    add_error(result, err, &info);
+    result->cause = find_cause(self);
+}
+
 static void conclude(struct run *self, enum err err, const struct err_info *info) {
     const struct run_spec *spec = self->spec;
     const struct monitor *monitor = &self->session.monitor;
@@ -243,6 +271,7 @@ static void conclude(struct run *self, enum err err, const struct err_info *info
     if (self->is_interrupted)
         result->verdict.exit = exit_code_most_severe(result->verdict.exit, EXIT_INCONCLUSIVE);
     result->cause = find_cause(self);
+    close_trace(self);
 
     if (spec->collects_details) {
         incident_collector_finish(&self->incident_collector, &monitor->state);
@@ -264,9 +293,10 @@ static bool requires_liveness(uint64_t required) {
     return (required >> PROPERTY_COUNT & 1) != 0;
 }
 
-/* Starts the nodes before opening the trace, so that a failed start does not overwrite an old
- * trace. */
-static enum err open_session(struct session *session, const struct run_spec *spec) {
+/* After an error, the trace is closed. */
+static enum err open_session(struct run *self) {
+    const struct run_spec *spec = self->spec;
+    struct session *session = &self->session;
     const struct session_options options = { .header = &spec->header,
                                              .scenario = spec->scenario,
                                              .min_duration_us = spec->min_duration_us,
@@ -285,11 +315,14 @@ static enum err open_session(struct session *session, const struct run_spec *spe
     if (spec->trace_path == NULL)
         return ERR_NONE;
 
-    FILE *file = output_open(spec->overwrite, spec->trace_path, OUTPUT_TRACE, &session->info);
-    if (file == NULL)
+    struct output_file *file = &self->trace_output;
+    if (output_open(file, spec->overwrite, spec->trace_path, OUTPUT_TRACE, &session->info) !=
+        ERR_NONE)
         return ERR_WRITE;
 
-    session_write_trace(session, file);
+    session_write_trace(session, file->stream);
+    if (session->err != ERR_NONE)
+        output_file_discard(file);
     return session->err;
 }
 
@@ -345,7 +378,7 @@ static void execute_session(struct run *self) {
     const struct run_spec *spec = self->spec;
     struct session *session = &self->session;
 
-    const enum err err = open_session(session, spec);
+    const enum err err = open_session(self);
     if (err != ERR_NONE) {
         run_result_from_error(err, &session->info, self->result);
         (void)session_close(session);

@@ -29,6 +29,7 @@
 #include "report/reproduce.h"
 #include "report/run_record.h"
 #include "runtime/io/output.h"
+#include "runtime/io/output_file.h"
 #include "runtime/io/print.h"
 #include "runtime/session/subject_session.h"
 #include "runtime/session/trace_source.h"
@@ -89,21 +90,15 @@ enum err save_load_record(struct entry *entry, struct campaign_run *run, struct 
     return err;
 }
 
-static enum err make_log_dir(struct trace_header header, const char *path, struct err_info *info) {
-    if (!header.subject->speaks_node_protocol)
-        return log_dir_open((struct log_dir){ .path = path, .force = true }, NULL, &header, info);
-
-    const bool is_made = mkdir(path, 0777) == 0 || errno == EEXIST;
-    return is_made ? ERR_NONE : output_error(path, ERR_WRITE, strerror(errno), info);
-}
-
 /* Copies only regular files, because the nodes can write to their log directory. */
 static enum err copy_logs(const struct campaign_run *run, const char *to, struct err_info *info) {
     DIR *dir = opendir(run->scratch.log_dir);
     if (dir == NULL)
         return output_error(to, ERR_WRITE, strerror(errno), info);
 
-    enum err err = make_log_dir(run->spec.header, to, info);
+    enum err err = ERR_NONE;
+    if (mkdir(to, 0777) != 0 && errno != EEXIST)
+        err = output_error(to, ERR_WRITE, strerror(errno), info);
 
     for (const struct dirent *file; err == ERR_NONE && (file = readdir(dir)) != NULL;) {
         char log[PATH_MAX], copy[PATH_MAX];
@@ -115,7 +110,13 @@ static enum err copy_logs(const struct campaign_run *run, const char *to, struct
     }
 
     closedir(dir);
-    return err;
+    if (err != ERR_NONE || run->spec.header.subject->speaks_node_protocol)
+        return err;
+
+    /* Only now remove the other logs of an earlier run, so that an error loses nothing. */
+    struct trace_header header = run->spec.header;
+    const struct log_dir logs = { .path = to, .force = true, .copied_from = run->scratch.log_dir };
+    return log_dir_open(logs, NULL, &header, info);
 }
 
 static enum err write_scenario(struct save_dir *self, const struct entry *entry,
@@ -123,10 +124,11 @@ static enum err write_scenario(struct save_dir *self, const struct entry *entry,
     if (entry->scenario == NULL && reproduce_unavailable_reason(entry->record) != NULL)
         return ERR_NONE;
 
-    FILE *file = output_open(self->overwrite, path, OUTPUT_SAVED_SCENARIO, &self->info);
-    if (file == NULL)
+    struct output_file output;
+    if (output_open(&output, self->overwrite, path, OUTPUT_SAVED_SCENARIO, &self->info) != ERR_NONE)
         return ERR_WRITE;
 
+    FILE *file = output.stream;
     struct text command = text_local(COMMAND_LINE_BYTES);
     reproduce_format_file_command(&spec->header, path,
                                   entry->scenario != NULL ? spec->min_duration_us : 0, &command);
@@ -137,16 +139,16 @@ static enum err write_scenario(struct save_dir *self, const struct entry *entry,
     else
         reproduce_print_recorded(file, entry->record);
 
-    return output_close(file, path, &self->info);
+    return output_file_close(&output, &self->info);
 }
 
 /* ---- the directory ---- */
 
 static enum err make_dir(struct save_dir *self) {
     for (unsigned number = 1; self->path[0] == '\0'; number++) {
-        const char *path = self->requested_path != NULL
-                               ? self->requested_path
-                               : text_temp("ringleader-failure-%u", number);
+        char numbered[NAME_MAX];
+        ENSURE(text_format_exact(numbered, sizeof numbered, "ringleader-failure-%u", number));
+        const char *path = self->requested_path != NULL ? self->requested_path : numbered;
 
         output_make_parents(path, 0777);
         if (mkdir(path, 0777) == 0 || (errno == EEXIST && self->requested_path != NULL))
@@ -207,6 +209,19 @@ bool save_is_failed_start(const struct campaign_run *run) {
            run->result.cause != CAUSE_INTERRUPTED && scratch_has_logs(&run->scratch);
 }
 
+/* Returns false if the run has no result, and would replace an earlier one.  The logs of a failed
+ * start are needed all the same, so it gets another name. */
+static bool spare_earlier_run(const struct save_dir *self, const struct campaign_run *run,
+                              struct text *name) {
+    char path[PATH_MAX];
+    if (run_has_result(&run->result) || self->requested_path == NULL ||
+        !output_keep_earlier(join_path(path, self->requested_path, name->data, ".jsonl")))
+        return true;
+
+    text_append(name, "--not-started");
+    return save_is_failed_start(run) && !name->truncated;
+}
+
 void save_run(struct save_dir *self, struct results *results, struct entry *entry,
               struct campaign_run *run) {
     char path[PATH_MAX];
@@ -214,16 +229,20 @@ void save_run(struct save_dir *self, struct results *results, struct entry *entr
     append_file_name(entry->name, &name);
     if (is_name_taken(self, results, entry, name.data))
         text_appendf(&name, "--%" PRIu64, entry->order.position + 1);
+    if (self->err != ERR_NONE || !spare_earlier_run(self, run, &name))
+        return;
 
-    if (self->err == ERR_NONE)
-        self->err = save_load_record(entry, run, &self->info);
+    self->err = save_load_record(entry, run, &self->info);
     if (self->err == ERR_NONE)
         self->err = make_dir(self);
     if (self->err == ERR_NONE)
         self->err = save_trace(run, self->overwrite,
                                join_path(path, self->path, name.data, ".jsonl"), &self->info);
-    if (self->err != ERR_NONE)
+    if (self->err != ERR_NONE) {
+        if (self->requested_path == NULL && rmdir(self->path) == 0) /* it was still empty */
+            self->path[0] = '\0';
         return;
+    }
 
     record_saved_run(self, results, entry, &run->result, path);
     if (access(run->scratch.log_dir, F_OK) == 0)
@@ -236,11 +255,11 @@ void save_run(struct save_dir *self, struct results *results, struct entry *entr
 }
 
 void save_campaign_report(struct save_dir *self, const struct document *report,
-                          struct shard_number shard) {
+                          struct shard_number shard, bool has_result) {
     const char *name = shard.count > 1 ? text_temp("report-%" PRIu64, shard.index) : "report";
     char path[PATH_MAX];
 
-    if (self->err == ERR_NONE)
-        self->err = report_file_write(self->overwrite, join_path(path, self->path, name, ".html"),
-                                      report, &self->info);
+    join_path(path, self->path, name, ".html");
+    if (self->err == ERR_NONE && (has_result || !output_keep_earlier(path)))
+        self->err = report_file_write(self->overwrite, path, report, &self->info);
 }

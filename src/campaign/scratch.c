@@ -16,6 +16,7 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "runtime/io/output.h"
+#include "runtime/io/output_file.h"
 #include "runtime/program/redact_file.h"
 #include "runtime/session/engine.h"
 #include "runtime/session/programs.h"
@@ -57,15 +58,17 @@ enum err scratch_copy_file(const char *from, struct overwrite_policy overwrite, 
     if (in == NULL)
         return output_error(to, ERR_WRITE, strerror(errno), info);
 
-    FILE *out = output_open(overwrite, to, OUTPUT_TRACE, info);
-    char block[BUFSIZ];
-    while (out != NULL && !ferror(out) && !feof(in) && !ferror(in))
-        (void)fwrite(block, 1, fread(block, 1, sizeof block, in), out);
+    struct output_file out = { .stream = stdout, .name = to };
+    enum err err = output_check_overwrite(overwrite, to, OUTPUT_TRACE, info);
+    if (err == ERR_NONE && !text_equal(to, "-"))
+        err = output_file_open(&out, to, OUTPUT_REPLACE, info);
+    if (err == ERR_NONE)
+        err = output_file_copy(&out, in, info);
+    if (err == ERR_NONE)
+        err = output_file_close(&out, info);
 
-    const bool is_read = !ferror(in);
-    const enum err err = out != NULL ? output_close(out, to, info) : ERR_WRITE;
     (void)fclose(in);
-    return is_read ? err : err_describe(info, ERR_READ, "cannot read %s", from);
+    return err == ERR_USAGE ? ERR_WRITE : err;
 }
 
 static void save_log(const struct engine *engine, uint8_t node, const char *dir) {

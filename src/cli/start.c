@@ -16,6 +16,7 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "runtime/io/interrupt.h"
+#include "runtime/io/output_file.h"
 #include "runtime/io/version.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/known_secrets.h"
@@ -23,13 +24,19 @@
 #include "runtime/threads/memory.h"
 #include "tui/tui_main.h"
 
-/* Assertion handler: restores the terminal, then prints `text` and how to report the bug.
+/* Runs before a fatal error ends the process.  Async-signal-safe. */
+static void clean_up(void) {
+    output_file_abandon();
+    tui_restore_terminal();
+}
+
+/* Assertion handler: cleans up, then prints `text` and how to report the bug.
  * Async-signal-safe. */
 static void on_require_failed(const char *text) {
     static const char advice[] =
         "\nringleader " VERSION ": this is a bug; please report this and the line above together "
         "with the command line and the seed of the run (first line of its output or trace)\n";
-    tui_restore_terminal();
+    clean_up();
     (void)!write(STDERR_FILENO, text, strlen(text));
     (void)!write(STDERR_FILENO, advice, sizeof advice - 1);
 }
@@ -56,7 +63,7 @@ int start_run_command(int argc, char **argv) {
     struct options options;
     struct err_info info = {};
     require_on_failure = on_require_failed;
-    memory_set_terminal_restorer(tui_restore_terminal);
+    memory_set_terminal_restorer(clean_up);
 
     /* Make write() fail on a closed pipe or the file size limit, instead of raising a signal. */
     const struct sigaction ignore = { .sa_handler = SIG_IGN };

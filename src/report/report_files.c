@@ -1,13 +1,9 @@
 /* Checks and writes the files of --report. */
 #include "report/report_files.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "core/base/error.h"
 #include "core/base/text.h"
@@ -15,6 +11,7 @@
 #include "report/html.h"
 #include "report/markdown.h"
 #include "runtime/io/output.h"
+#include "runtime/io/output_file.h"
 #include "runtime/io/print.h"
 #include "runtime/session/diagnostics.h"
 
@@ -55,21 +52,13 @@ static enum err check_file(struct overwrite_policy policy, const char *path,
     if (policy.trace_path != NULL && text_equal(policy.trace_path, path))
         return output_error(path, ERR_USAGE, "--trace names the same file", info);
 
-    /* Appending destroys nothing, so the summary may be a file of any kind. */
-    policy.force |= output_is_step_summary(path);
-    const enum err err = output_check_overwrite(policy, path, output_kind_of(format), info);
-    return err != ERR_NONE ? err : output_check_writable(path, info);
-}
+    if (!output_is_step_summary(path))
+        return output_check(policy, path, output_kind_of(format), info);
 
-/* Opens the step summary for appending.  On failure returns NULL and fills in *info. */
-static FILE *open_step_summary(const char *path, struct err_info *info) {
-    struct stat status;
-    FILE *file = fopen(path, "ae");
-    if (file == NULL)
-        output_error(path, ERR_WRITE, strerror(errno), info);
-    else if (fstat(fileno(file), &status) == 0 && status.st_size > 0)
-        fputs("\n\n", file); /* ends any preceding paragraph or table */
-    return file;
+    /* Appending destroys nothing, so the summary may be a file of any kind. */
+    policy.force = true;
+    const enum err err = output_check_overwrite(policy, path, OUTPUT_MARKDOWN, info);
+    return err != ERR_NONE ? err : output_file_check(path, OUTPUT_APPEND, info);
 }
 
 enum err report_file_write(struct overwrite_policy policy, const char *path,
@@ -79,13 +68,15 @@ enum err report_file_write(struct overwrite_policy policy, const char *path,
     if (!appends)
         (void)document_format_of(path, &format);
 
-    FILE *file = appends ? open_step_summary(path, info)
-                         : output_open(policy, path, output_kind_of(format), info);
-    if (file == NULL)
+    struct output_file file;
+    if ((appends ? output_file_open(&file, path, OUTPUT_APPEND, info)
+                 : output_open(&file, policy, path, output_kind_of(format), info)) != ERR_NONE)
         return ERR_WRITE;
 
-    document_write(document, format, file);
-    return output_close(file, path, info);
+    if (appends && file.old_bytes > 0)
+        (void)fputs("\n\n", file.stream); /* ends any preceding paragraph or table */
+    document_write(document, format, file.stream);
+    return output_file_close(&file, info);
 }
 
 int report_files_check(const struct report_request *request) {
@@ -105,6 +96,8 @@ int report_files_write(const struct report_request *request, const struct docume
     for (int i = 0; i < request->path_count; i++) {
         const char *path = request->paths[i];
         struct err_info info = {};
+        if (request->keeps_earlier && !output_is_step_summary(path) && output_keep_earlier(path))
+            continue;
 
         const enum err err = report_file_write(request->overwrite, path, document, &info);
         code = exit_code_most_severe(code, diagnostics_report(err, &info));

@@ -19,6 +19,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "runtime/io/output.h"
+#include "runtime/io/output_file.h"
 #include "runtime/io/print.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/setup.h"
@@ -297,6 +298,8 @@ static bool write_screen(struct dashboard *d, const char *path) {
         (void)fflush(stdout);
         output_record_error(stdout);
         d->should_exit = ferror(stdout) != 0; /* output_end() reports the error */
+        if (d->should_exit)
+            d->exit_code = EXIT_INCONCLUSIVE;
         return true;
     }
 
@@ -305,11 +308,12 @@ static bool write_screen(struct dashboard *d, const char *path) {
     screenshot_format_from_path(path, &format);
     /* The script is untrusted: the file must be new, below the working directory, and not reached
      * through a link. */
-    FILE *file = output_create(path, true, &script.failure);
-    if (file != NULL)
-        screenshot_write(d->cells, format, d->theme, file);
+    struct output_file file;
+    if (output_create(&file, path, true, &script.failure) != ERR_NONE)
+        return false;
 
-    return output_close_created(file, path, &script.failure);
+    screenshot_write(d->cells, format, d->theme, file.stream);
+    return output_file_close(&file, &script.failure) == ERR_NONE;
 }
 
 /* Tries the current step, and returns true if it, or one of its keys, is done.  real_us and

@@ -12,9 +12,11 @@
 #include "core/checker/verdict.h"
 #include "core/scenario/scenario.h"
 #include "core/trace/header.h"
+#include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "runtime/io/interrupt.h"
 #include "runtime/io/output.h"
+#include "runtime/io/output_file.h"
 #include "runtime/io/print.h"
 #include "runtime/session/engine.h"
 #include "runtime/session/comparison.h"
@@ -45,6 +47,8 @@
 static struct dashboard dashboard;
 static struct session session;
 static struct next_run next;
+static struct output_file trace_output, record_output;
+static bool has_any_result; /* of any run so far; see has_result() */
 
 /* Returns whether the trace to be replayed comes from stdin, which then is not the keyboard. */
 static bool reads_stdin(const struct tui_options *options) {
@@ -121,19 +125,19 @@ static int open_outputs(const struct tui_options *options, struct asciicast *cas
                                                   OUTPUT_RECORDING, &info) != ERR_NONE))
         return diagnostics_report(ERR_USAGE, &info);
 
-    if (trace != NULL) {
-        FILE *file = output_open(tui_options_overwrite_policy(options), trace, OUTPUT_TRACE, &info);
-        if (file == NULL)
-            return diagnostics_report(ERR_WRITE, &info);
-        session_write_trace(&session, file);
+    const struct overwrite_policy policy = tui_options_overwrite_policy(options);
+    if ((trace != NULL &&
+         output_open(&trace_output, policy, trace, OUTPUT_TRACE, &info) != ERR_NONE) ||
+        (record != NULL &&
+         output_open(&record_output, policy, record, OUTPUT_RECORDING, &info) != ERR_NONE)) {
+        output_file_discard(&trace_output);
+        return diagnostics_report(ERR_WRITE, &info);
     }
 
-    if (record == NULL)
-        return EXIT_PASS;
-
-    cast->file =
-        output_open(tui_options_overwrite_policy(options), record, OUTPUT_RECORDING, &info);
-    return cast->file != NULL ? EXIT_PASS : diagnostics_report(ERR_WRITE, &info);
+    cast->file = record_output.stream;
+    if (trace != NULL)
+        session_write_trace(&session, trace_output.stream);
+    return EXIT_PASS;
 }
 
 /* Returns true if the scenario, which may be NULL, is part of the course or waits for the user. */
@@ -165,6 +169,33 @@ static bool has_verdict(void) {
         next.command_line->key_script != NULL || (scenario != NULL && scenario->count > 0);
     return is_scripted || session.reads_trace ||
            verdict_expectation_count(&session.monitor.verdict) > 0;
+}
+
+/* Returns the exit code for the run as the user has left it, which matches the printed verdict. */
+static int verdict_exit(void) {
+    const struct trace_source *source = session.engine.trace_source;
+    const struct verdict verdict =
+        verdict_of(&session.monitor, time_max(session.now_us, session.monitor.state.now_us), 0);
+
+    /* No event shows that a recorded run was cut off. */
+    if (source != NULL && (!source->has_verdict || source->verdict.exit > EXIT_INCONCLUSIVE))
+        return exit_code_most_severe(verdict.exit, EXIT_INCONCLUSIVE);
+
+    /* A key script that only takes pictures need not wait for a leader. */
+    const bool has_scenario = session.scenario != NULL && session.scenario->count > 0;
+    const bool takes_pictures = next.options.no_terminal && !has_scenario && source == NULL &&
+                                verdict_expectation_count(&verdict.counts) == 0;
+    return takes_pictures ? session.monitor.verdict.exit : verdict.exit;
+}
+
+/* Returns true if the run may replace an earlier trace or recording.  `code` is that of
+ * show_session().  A signal cuts a key script short, but is a usual end of interactive use. */
+static bool has_result(int code) {
+    if (session.err != ERR_NONE && !session.reads_trace)
+        return false;
+    if (!session.reads_trace && !state_is_ready(&session.monitor.state))
+        return false;
+    return code <= EXIT_VIOLATED || (code > EXIT_SIGNAL_BASE && !dashboard.is_scripted);
 }
 
 /* Opens the outputs of the open session, and shows the session until the dashboard exits.
@@ -220,13 +251,24 @@ static int show_run(const struct scenario *scenario, const char *warning, struct
         return diagnostics_report(session.err, &session.info);
 
     const int shown = show_session(warning, cast);
+    /* A run that the user has replaced with another counts only if it has failed. */
+    const int verdict = has_verdict() && !next.is_starting ? verdict_exit() : EXIT_PASS;
     /* Stop the nodes, and pass on the number of the signal that ended the dashboard, or 0. */
     session_end_by_signal(&session, shown > EXIT_SIGNAL_BASE ? shown - EXIT_SIGNAL_BASE : 0);
-    const int closed = diagnostics_report(session_close(&session), &session.info);
+    int closed = diagnostics_report(session_close(&session), &session.info);
+
+    /* The session has made a failed write its own error. */
+    struct err_info info = {};
+    const int write_errno = session.trace.write_errno;
+    const enum err err = output_close_stream(&trace_output, has_result(shown), write_errno, &info);
+    if (write_errno == 0)
+        closed = exit_code_most_severe(closed, diagnostics_report(err, &info));
+    has_any_result |= has_result(shown);
     if (shown != EXIT_PASS)
         return shown;
 
-    /* Scenario lines that were never reached are not a failure. */
+    /* The last events may have added a failure. */
+    closed = exit_code_most_severe(closed, verdict);
     return has_verdict() ? exit_code_most_severe(closed, session.monitor.verdict.exit) : closed;
 }
 
@@ -264,13 +306,11 @@ static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES
         final_verdict_print(stdout);
 
     /* After a system error, such as a failed write, do not report a second one. */
-    if (cast->file != NULL && code != EXIT_ENVIRONMENT) {
-        struct err_info info = {};
-        const enum err err = output_close(cast->file, options->record_path, &info);
-        code = exit_code_most_severe(code, diagnostics_report(err, &info));
-    }
-
-    return code;
+    struct err_info info = {};
+    const enum err err =
+        output_close_stream(&record_output, has_any_result, cast->write_errno, &info);
+    return code == EXIT_ENVIRONMENT ? code
+                                    : exit_code_most_severe(code, diagnostics_report(err, &info));
 }
 
 int tui_main(const struct tui_options *options) {

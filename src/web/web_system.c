@@ -50,6 +50,10 @@ char *realpath(const char *restrict path, char *restrict out) {
     return text_copy_exact(out, PATH_MAX, path) ? out : NULL;
 }
 
+int fchown(int fd, unsigned owner, unsigned group) {
+    return 0;
+}
+
 int fchmod(int fd, unsigned mode) {
     return 0;
 }
@@ -104,8 +108,6 @@ __attribute__((export_name("unwound"))) void *sys_asyncify_stack(void);
 /* Returns the free space as Asyncify expects it: a pointer to its start, and one to its end. */
 void *sys_asyncify_stack(void) {
     static char calls[1 << 14];
-    static struct {
-        char *at, *end;
-    } stack = { calls, calls + sizeof calls };
+    static struct { char *at, *end; } stack = { calls, calls + sizeof calls };
     return &stack;
 }

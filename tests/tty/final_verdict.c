@@ -54,7 +54,7 @@ int main(void) {
     pty_close(&pty);
 
     open_and_quit((const char *const[]){ "--engine", "sim", "leader-dies", NULL }, "to be killed",
-                  0);
+                  3);
     ok(pty_has(&pty, 0, "INCONCLUSIVE after ") &&
            pty_has(&pty, 0, ": the run ended early; 0 of 5 expectations met, 5 not reached"),
        "a scenario that is left before its end has not passed");

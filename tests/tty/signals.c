@@ -143,7 +143,7 @@ static void a_slow_pipe_blocks_nothing(void) {
             pty_type(&pty, "q");
         else
             kill(pty.child, SIGTERM);
-        const int status = pty_end(&pty), code = i == 0 ? 0 : 128 + SIGTERM;
+        const int status = pty_end(&pty), code = i == 0 ? 3 : 128 + SIGTERM;
         ok(WIFEXITED(status) && WEXITSTATUS(status) == code, "pipe: exit %d (status %#x)", code,
            (unsigned)status);
         pty_close(&pty);

@@ -34,7 +34,7 @@ enum { EXIT_SIGNAL_BASE = 128 }; /* exit code after signal n: 128 + n */
     X(ERR_UNSUPPORTED, EXIT_ENVIRONMENT, "this machine cannot run such nodes")                     \
     X(ERR_READ, EXIT_ENVIRONMENT, "cannot read")                                                   \
     X(ERR_WRITE, EXIT_ENVIRONMENT, "cannot write")                                                 \
-    X(ERR_PIPE_CLOSED, EXIT_PASS, "the output pipe was closed")
+    X(ERR_PIPE_CLOSED, EXIT_INCONCLUSIVE, "the output pipe was closed")
 
 enum err {
 #define X(symbol, code, help) symbol,

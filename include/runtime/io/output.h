@@ -1,4 +1,5 @@
-/* Safe handling of output files and stdout. */
+/* Decides which files may be overwritten, and handles errors on stdout.  output_file.h writes the
+ * files. */
 #pragma once
 
 #include <stdio.h>
@@ -6,6 +7,8 @@
 
 #include "core/base/error.h"
 #include "core/base/text.h"
+
+struct output_file;
 
 /* An existing file is overwritten only if it is empty or of the same kind.  Devices and pipes are
  * always written. */
@@ -16,6 +19,7 @@ enum output_kind {
     OUTPUT_HTML,
     OUTPUT_MARKDOWN
 };
+#define OUTPUT_RECORDING_BEGIN "{\"version\": 2, \"title\": \"ringleader\", "
 #define OUTPUT_SAVED_SCENARIO_BEGIN "# saved by ringleader: "
 #define OUTPUT_HTML_BEGIN "<!DOCTYPE html><!-- ringleader -->"
 #define OUTPUT_MARKDOWN_BEGIN "<!-- ringleader -->"
@@ -37,42 +41,45 @@ struct overwrite_policy {
  * if the file is of another kind. */
 enum err output_check_overwrite(struct overwrite_policy policy, const char *path,
                                 enum output_kind kind, struct err_info *info);
-/* Checks that `path` could be opened for writing, and leaves it unchanged.  Error: ERR_WRITE. */
-enum err output_check_writable(const char *path, struct err_info *info);
+/* Calls output_check_overwrite(), and checks that the file could then be written. */
+enum err output_check(struct overwrite_policy policy, const char *path, enum output_kind kind,
+                      struct err_info *info);
 /* Checks that files could be created in a directory, which need not exist yet.  Error: ERR_WRITE.
  */
 enum err output_check_dir_writable(const char *path, struct err_info *info);
-/* Checks that output_replace() could succeed.  Error: ERR_WRITE. */
+/* Checks that output_replace() could succeed, on a regular file.  Error: ERR_WRITE. */
 enum err output_check_replaceable(const char *path, struct err_info *info);
-/* Creates or replaces a regular file atomically: after an error or a crash it has its old content.
- * Keeps its mode, and follows symbolic links.  Error: ERR_WRITE. */
+/* Writes `content` with OUTPUT_REPLACE.  Error: ERR_WRITE. */
 enum err output_replace(const char *path, const struct text *content, struct err_info *info);
 /* Creates the missing parent directories of `path`.  Errors surface when `path` itself is created.
  */
 void output_make_parents(const char *path, mode_t mode);
-/* Calls output_check_overwrite(), then creates or truncates the file; "-" is stdout.  On error,
- * returns NULL and sets *info. */
-FILE *output_open(struct overwrite_policy policy, const char *path, enum output_kind kind,
-                  struct err_info *info);
-/* Creates a file that must not exist yet.  On error, returns NULL and sets *info.  If `is_confined`
- * is set, `path` must be below the working directory and contain no symlinks.  This is for paths
- * from files of scripted keystrokes, which are untrusted. */
-FILE *output_create(const char *path, bool is_confined, struct err_info *info);
-/* Closes a file from output_create().  If a write failed, removes the file, sets *info and returns
- * false.  Also returns false if `file` is NULL. */
-bool output_close_created(FILE *file, const char *path, struct err_info *info);
+/* Calls output_check_overwrite(), then opens the file; "-" is stdout.  A trace or a recording is
+ * opened with OUTPUT_STREAM, and anything else with OUTPUT_REPLACE. */
+enum err output_open(struct output_file *out, struct overwrite_policy policy, const char *path,
+                     enum output_kind kind, struct err_info *info);
+/* Opens a file with OUTPUT_CREATE.  If `is_confined` is set, `path` must be below the working
+ * directory and contain no symlinks.  This is for paths from files of scripted keystrokes, which
+ * are untrusted. */
+enum err output_create(struct output_file *out, const char *path, bool is_confined,
+                       struct err_info *info);
+/* Call before writing the output of a run that has no result.  Returns true, and tells the user,
+ * if that would replace an earlier file. */
+bool output_keep_earlier(const char *path);
+/* Closes a trace or a recording from output_open().  Without a result, it replaces no earlier file.
+ * `write_errno` is that of a write that has failed, or 0.  Error: ERR_WRITE. */
+enum err output_close_stream(struct output_file *file, bool has_result, int write_errno,
+                             struct err_info *info);
 /* Returns true if `path` is the step summary file of GitHub Actions. */
 bool output_is_step_summary(const char *path);
 /* Sets *info to "cannot write PATH: REASON" and returns `err`. */
 enum err output_error(const char *path, enum err err, const char *reason, struct err_info *info);
-/* Flushes `file`, and closes it unless it is stdout.  Error: ERR_WRITE. */
-enum err output_close(FILE *file, const char *path, struct err_info *info);
 
 /* Records the errno of the first failed write.  Call after writing to `out`. */
 void output_record_error(FILE *out);
-/* Flushes stdout and returns the final exit code.  A closed pipe (`| head -1`) is not an error.
- * Any other write error is printed, and changes the code to EXIT_ENVIRONMENT unless it is
- * EXIT_VIOLATED. */
+/* Flushes stdout and returns the final exit code.  A closed pipe (`| head -1`) is silent and leaves
+ * the code as it is; a run that it has stopped is inconclusive.  Any other write error is printed,
+ * and changes the code to EXIT_ENVIRONMENT unless it is EXIT_VIOLATED. */
 int output_end(int exit_code);
 
 /* Appends `pattern` with its first % replaced by `name`.  Slashes in `name` become dashes, so that

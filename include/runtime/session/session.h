@@ -50,7 +50,6 @@ struct session {
     const struct scenario *scenario; /* as passed to session_open() */
     int expect_count;
     struct trace_file trace;
-    FILE *trace_stream; /* the trace file; owned unless it is stdout */
     bool interactive;
     bool defers_signals; /* set by the caller to keep signals from ending the run */
     bool reads_trace;    /* the events come from a trace, already numbered and checked */
@@ -94,8 +93,8 @@ struct session {
  * the session is closed. */
 enum err session_open(struct session *self, const struct session_options *options);
 
-/* Writes the trace to `file`, which is closed with the session unless it is stdout.  Call it
- * before the first session_next(). */
+/* Writes the trace to `file`, which is borrowed until session_close().  Call it before the first
+ * session_next(). */
 void session_write_trace(struct session *self, FILE *file);
 /* Like engine_next(), but the event is also numbered, checked and written to the trace.  After
  * ENGINE_END or ENGINE_FAILED, the verdict has been written too. */

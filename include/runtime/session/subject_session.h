@@ -54,6 +54,8 @@ struct pending_work {
 struct log_dir {
     const char *path; /* borrowed; NULL: the logs are not saved */
     bool force;       /* the logs of an earlier run may be removed */
+    /* Borrowed, or NULL.  Logs were copied from this directory, and are not removed. */
+    const char *copied_from;
 };
 
 struct subject_session {

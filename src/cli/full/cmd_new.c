@@ -1,5 +1,4 @@
 /* The `new` command: creates an adapter, a node program or a scenario from a template. */
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,7 +12,7 @@
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
-#include "runtime/io/output.h"
+#include "runtime/io/output_file.h"
 #include "runtime/io/print.h"
 #include "runtime/session/catalog.h"
 #include "runtime/session/diagnostics.h"
@@ -183,12 +182,13 @@ static enum err check_arguments(const struct options *options, const struct new_
 
 /* Creates the file, which must not exist. */
 static enum err write_file(const char *path, const char *text, struct err_info *info) {
-    FILE *out = output_create(path, false, info);
-    if (out == NULL)
-        return errno == EEXIST ? ERR_USAGE : ERR_WRITE;
+    struct output_file file;
+    const enum err err = output_file_open(&file, path, OUTPUT_CREATE, info);
+    if (err != ERR_NONE)
+        return err;
 
-    print_lines(out, text);
-    return output_close(out, path, info);
+    print_lines(file.stream, text);
+    return output_file_close(&file, info);
 }
 
 static enum err create_file(const struct new_kind *kind, const struct new_file *file,

@@ -163,10 +163,7 @@ static int check_trace(const struct options *options) {
         return EXIT_PASS;
 
     struct err_info info = {};
-    enum err err =
-        output_check_overwrite(options_overwrite_policy(options), path, OUTPUT_TRACE, &info);
-    if (err == ERR_NONE)
-        err = output_check_writable(path, &info);
+    const enum err err = output_check(options_overwrite_policy(options), path, OUTPUT_TRACE, &info);
     return diagnostics_report(err, &info);
 }
 

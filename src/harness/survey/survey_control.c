@@ -5,9 +5,10 @@
 #include <stdlib.h>
 
 #include "campaign/run.h"
-#include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/trace/state.h"
+#include "runtime/io/output.h"
+#include "runtime/io/output_file.h"
 #include "runtime/session/session.h"
 #include "runtime/session/trace_file.h"
 #include "runtime/session/trace_source.h"
@@ -28,7 +29,8 @@ struct control {
     struct run_result result;
     struct trace_source old_trace;
     struct trace_file new_trace;
-    uint64_t event_count; /* of new_trace */
+    struct output_file output; /* of new_trace */
+    uint64_t event_count;      /* of new_trace */
 };
 
 /* ---- measuring ---- */
@@ -101,11 +103,11 @@ static void copy_event(void *context, const struct run *run, const struct event 
 }
 
 /* Replaces the scratch trace with one that has the control, and the violations that follow from
- * it.  Returns false if the trace is unchanged. */
+ * it.  Returns false if self->result is not valid.  A full disk loses only the trace. */
 static bool recheck(struct control *self, const struct run_spec *row_spec,
                     struct app_control control) {
     const struct run_observer observer = { self, .before_event = copy_event };
-    const char *path = row_spec->scratch_trace_path, *new_path = text_temp("%s.new", path);
+    const char *path = row_spec->scratch_trace_path;
     struct err_info ignored;
     if (trace_source_open(&self->old_trace, path, &ignored) != ERR_NONE)
         return false;
@@ -114,8 +116,8 @@ static bool recheck(struct control *self, const struct run_spec *row_spec,
     self->spec.recording = &self->old_trace;
     system_setup(&self->spec.header)->control = control;
 
-    FILE *file = fopen(new_path, "we");
-    trace_file_begin(&self->new_trace, &self->spec.header, file);
+    const bool is_open = output_file_open(&self->output, path, OUTPUT_STREAM, &ignored) == ERR_NONE;
+    trace_file_begin(&self->new_trace, &self->spec.header, self->output.stream);
     run_execute(&self->spec, &observer, &self->result);
     trace_source_close(&self->old_trace);
 
@@ -123,8 +125,15 @@ static bool recheck(struct control *self, const struct run_spec *row_spec,
     verdict.events = self->event_count;
     verdict.end_us = self->old_trace.verdict.end_us;
     trace_file_end(&self->new_trace, &verdict);
-    return file != NULL && fclose(file) == 0 && self->new_trace.write_errno == 0 &&
-           self->result.err == ERR_NONE && rename(new_path, path) == 0;
+    if (self->result.err != ERR_NONE) {
+        output_file_discard(&self->output);
+        return false;
+    }
+
+    self->result.has_scratch_trace =
+        is_open &&
+        output_close_stream(&self->output, true, self->new_trace.write_errno, &ignored) == ERR_NONE;
+    return true;
 }
 
 void survey_control_execute(struct campaign_run *run) {
@@ -147,7 +156,6 @@ void survey_control_execute(struct campaign_run *run) {
         if (recheck(self, &run->spec, control)) {
             system_setup(&run->spec.header)->control = control;
             run->result = self->result;
-            run->result.has_scratch_trace = true;
         }
     }
 

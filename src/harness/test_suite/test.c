@@ -4,6 +4,8 @@
  * seconds. */
 #include "harness/test_suite/test.h"
 
+#include <stdio.h>
+
 #include "harness/test_suite/random_search.h"
 #include "harness/test_suite/scenario_search.h"
 #include "harness/test_suite/test_search.h"
@@ -151,6 +153,10 @@ int test_execute(const struct test_request *request, const struct reporter_reque
     if (request->spec.header.subject->runs_command &&
         self.reporter.results.totals[TOTAL_RANDOM_RUNS] > 0)
         name_missing_fields(&self.reporter.results);
+
+    /* Between two rounds, a closed stdout looks like the end of the time limit. */
+    if (ferror(stdout) && self.reporter.results.ending < ENDING_INTERRUPTED)
+        self.reporter.results.ending = ENDING_INTERRUPTED;
 
     test_results_add_random(&self.reporter.results);
     return reporter_close(&self.reporter);

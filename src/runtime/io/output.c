@@ -1,5 +1,5 @@
-/* Output files and stdout.  Never overwrites a file by accident, and never loses output silently.
- * The path "-" means stdout, or stdin for an input. */
+/* Never overwrites a file by accident, and never loses output silently.  The path "-" means stdout,
+ * or stdin for an input. */
 #include "runtime/io/output.h"
 
 #include <errno.h>
@@ -13,15 +13,14 @@
 
 #include "core/base/error.h"
 #include "core/base/text.h"
-#include "core/base/time.h"
+#include "runtime/io/output_file.h"
 #include "runtime/io/print.h"
-#include "runtime/threads/waiting.h"
 
 static const struct {
     const char *name, *magic;
 } kinds[] = {
     [OUTPUT_TRACE] = { "trace", "{\"type\":\"header\"," },
-    [OUTPUT_RECORDING] = { "screen recording", "{\"version\": 2, " },
+    [OUTPUT_RECORDING] = { "ringleader recording", OUTPUT_RECORDING_BEGIN },
     [OUTPUT_SAVED_SCENARIO] = { "saved scenario", OUTPUT_SAVED_SCENARIO_BEGIN },
     [OUTPUT_HTML] = { "ringleader report", OUTPUT_HTML_BEGIN },
     [OUTPUT_MARKDOWN] = { "ringleader report", OUTPUT_MARKDOWN_BEGIN },
@@ -59,7 +58,7 @@ enum err output_check_overwrite(struct overwrite_policy policy, const char *path
         return ERR_NONE;
 
     /* The first bytes identify the kind; `head` is longer than any kinds[].magic. */
-    char head[40] = "";
+    char head[64] = "";
     const int file = open(path, O_RDONLY | O_CLOEXEC);
     if (file < 0)
         return output_error(path, ERR_WRITE, strerror(errno), info);
@@ -76,32 +75,14 @@ enum err output_check_overwrite(struct overwrite_policy policy, const char *path
         text_excerpt(path, 200), kinds[kind].name);
 }
 
-/* Returns 0 if the file could be opened for writing, otherwise an errno value. */
-static int try_writing(const char *path) {
-    struct stat status;
-    if (stat(path, &status) == 0) {
-        if (S_ISDIR(status.st_mode))
-            return EISDIR;
-        return access(path, W_OK) == 0 ? 0 : errno;
-    }
-
-    /* A dangling symlink gives EEXIST, but is writable. */
-    const int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
-    if (file < 0)
-        return errno == EEXIST ? 0 : errno;
-
-    close(file);
-    unlink(path);
-    return 0;
-}
-
-enum err output_check_writable(const char *path, struct err_info *info) {
-    const int error = try_writing(path);
-    return error == 0 ? ERR_NONE : output_error(path, ERR_WRITE, strerror(error), info);
+enum err output_check(struct overwrite_policy policy, const char *path, enum output_kind kind,
+                      struct err_info *info) {
+    const enum err err = output_check_overwrite(policy, path, kind, info);
+    return err != ERR_NONE ? err : output_file_check(path, OUTPUT_REPLACE, info);
 }
 
 enum err output_check_dir_writable(const char *path, struct err_info *info) {
-    struct text nearest = text_local(PATH_MAX);
+    struct text nearest = text_local_exact(PATH_MAX);
     text_append(&nearest, path[0] == '/' ? "" : "./");
     text_append(&nearest, path);
     text_append(&nearest, "/");
@@ -117,88 +98,61 @@ enum err output_check_dir_writable(const char *path, struct err_info *info) {
     return error == 0 ? ERR_NONE : output_error(path, ERR_WRITE, strerror(error), info);
 }
 
-/* A file that is being replaced by renaming another one from the same directory. */
-struct replacement {
-    char path[PATH_MAX], temp_path[PATH_MAX];
-    int temp_fd;
-};
-
-/* Creates the temporary file.  Returns NULL, or the reason for an error. */
-static const char *begin_replacement(struct replacement *self, const char *path) {
-    struct stat status;
-    const bool exists = stat(path, &status) == 0;
-    if (exists && !S_ISREG(status.st_mode))
-        return "it is not a regular file";
-    if (exists ? access(path, W_OK) != 0 || realpath(path, self->path) == NULL
-               : errno != ENOENT || !text_copy_exact(self->path, sizeof self->path, path))
-        return strerror(errno);
-    if (!text_format_exact(self->temp_path, sizeof self->temp_path, "%s.%ld.new", self->path,
-                           (long)getpid()))
-        return strerror(errno);
-
-    self->temp_fd = open(self->temp_path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
-    if (self->temp_fd < 0)
-        return strerror(errno);
-    if (exists)
-        (void)fchmod(self->temp_fd, status.st_mode & 0777);
-    return NULL;
-}
-
 enum err output_check_replaceable(const char *path, struct err_info *info) {
-    struct replacement file = { .temp_fd = -1 };
-    const char *reason = begin_replacement(&file, path);
-    if (reason != NULL)
-        return output_error(path, ERR_WRITE, reason, info);
-
-    (void)close(file.temp_fd);
-    (void)unlink(file.temp_path);
-    return ERR_NONE;
+    struct stat status;
+    if (stat(path, &status) == 0 && !S_ISREG(status.st_mode))
+        return output_error(path, ERR_WRITE, "it is not a regular file", info);
+    return output_file_check(path, OUTPUT_REPLACE, info);
 }
 
 enum err output_replace(const char *path, const struct text *content, struct err_info *info) {
-    struct replacement file = { .temp_fd = -1 };
-    const char *reason = begin_replacement(&file, path);
-    if (reason != NULL)
-        return output_error(path, ERR_WRITE, reason, info);
+    struct output_file file;
+    const enum err err = output_file_open(&file, path, OUTPUT_REPLACE, info);
+    if (err != ERR_NONE)
+        return err;
 
-    errno = ENOSPC; /* reported for a short write */
-    if (write(file.temp_fd, content->data, content->length) != (ssize_t)content->length ||
-        fsync(file.temp_fd) != 0)
-        reason = strerror(errno);
-    if (close(file.temp_fd) != 0 || (reason == NULL && rename(file.temp_path, file.path) != 0))
-        reason = strerror(errno);
-    if (reason == NULL)
-        return ERR_NONE;
-
-    (void)unlink(file.temp_path);
-    return output_error(path, ERR_WRITE, reason, info);
+    (void)fwrite(content->data, 1, content->length, file.stream);
+    return output_file_close(&file, info);
 }
 
 void output_make_parents(const char *path, mode_t mode) {
     for (const char *slash = strchr(path, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
-        struct text parent = text_local(PATH_MAX);
+        struct text parent = text_local_exact(PATH_MAX);
         text_append_n(&parent, path, (size_t)(slash - path));
         if (parent.length > 0 && !parent.truncated)
             (void)mkdir(parent.data, mode);
     }
 }
 
-FILE *output_open(struct overwrite_policy policy, const char *path, enum output_kind kind,
-                  struct err_info *info) {
-    if (output_check_overwrite(policy, path, kind, info) != ERR_NONE)
-        return NULL;
+enum err output_open(struct output_file *out, struct overwrite_policy policy, const char *path,
+                     enum output_kind kind, struct err_info *info) {
+    const bool is_stream = kind == OUTPUT_TRACE || kind == OUTPUT_RECORDING;
+    *out = (struct output_file){ .stream = text_equal(path, "-") ? stdout : NULL, .name = path };
 
-    /* Opening a named pipe waits for its reader. */
-    struct stat status;
-    struct wait_handle waiting = {};
-    if (stat(path, &status) == 0 && S_ISFIFO(status.st_mode))
-        waiting = waiting_begin(text_temp("a reader of %s", text_excerpt(path, 200)), TIME_NEVER);
+    const enum err err = output_check_overwrite(policy, path, kind, info);
+    if (err != ERR_NONE || out->stream == stdout)
+        return err;
+    return output_file_open(out, path, is_stream ? OUTPUT_STREAM : OUTPUT_REPLACE, info);
+}
 
-    FILE *file = text_equal(path, "-") ? stdout : fopen(path, "we");
-    waiting_end(&waiting);
-    if (file == NULL)
-        output_error(path, ERR_WRITE, strerror(errno), info);
-    return file;
+bool output_keep_earlier(const char *path) {
+    if (text_equal(path, "-") || !output_file_has_content(path))
+        return false;
+
+    print(stderr, "ringleader: %s was not replaced, because there is no result\n", path);
+    return true;
+}
+
+enum err output_close_stream(struct output_file *file, bool has_result, int write_errno,
+                             struct err_info *info) {
+    if (file->stream == NULL)
+        return ERR_NONE;
+    if (write_errno != 0 ||
+        (!has_result && file->place == PLACE_NAMELESS && output_keep_earlier(file->name)))
+        output_file_discard(file);
+
+    return write_errno != 0 ? output_error(file->name, ERR_WRITE, strerror(write_errno), info)
+                            : output_file_close(file, info);
 }
 
 bool output_is_step_summary(const char *path) {
@@ -210,11 +164,11 @@ bool output_is_step_summary(const char *path) {
  */
 static bool is_below_working_directory(const char *path) {
     for (const char *name = path, *slash; (slash = strchr(name, '/')) != NULL; name = slash + 1) {
-        struct text dir = text_local(PATH_MAX);
+        struct text dir = text_local_exact(PATH_MAX);
         struct stat status;
         text_append_n(&dir, path, (size_t)(slash - path));
 
-        if (slash == name || text_starts_with(name, "../"))
+        if (dir.truncated || slash == name || text_starts_with(name, "../"))
             return false;
         /* lstat() reports a symlink as a non-directory.  A missing directory passes here, and fails
          * when the file is created. */
@@ -225,18 +179,15 @@ static bool is_below_working_directory(const char *path) {
     return true;
 }
 
-FILE *output_create(const char *path, bool is_confined, struct err_info *info) {
-    const char *reason =
-        "a script can write only below its working directory, and not through symbolic links";
-    if (!is_confined || is_below_working_directory(path)) {
-        FILE *file = fopen(path, "wxe"); /* x: fail if the path exists, even as a symlink */
-        if (file != NULL)
-            return file;
-        reason = errno == EEXIST ? "it already exists" : strerror(errno);
-    }
+enum err output_create(struct output_file *out, const char *path, bool is_confined,
+                       struct err_info *info) {
+    if (!is_confined || is_below_working_directory(path))
+        return output_file_open(out, path, OUTPUT_CREATE, info);
 
-    output_error(path, ERR_WRITE, reason, info);
-    return NULL;
+    return output_error(
+        path, ERR_WRITE,
+        "a script can write only below its working directory, and not through symbolic links",
+        info);
 }
 
 static int output_errno;
@@ -246,36 +197,15 @@ void output_record_error(FILE *out) {
         output_errno = errno;
 }
 
-enum err output_close(FILE *file, const char *path, struct err_info *info) {
-    const bool written = fflush(file) == 0 && !ferror(file);
-    if (!written)
-        output_record_error(file);
-    /* stdout stays open.  If all was written, the error is that of fclose(), which is in errno. */
-    if ((file == stdout || fclose(file) == 0) && written)
-        return ERR_NONE;
-    return output_error(path, ERR_WRITE, strerror(written ? errno : output_errno), info);
-}
-
-bool output_close_created(FILE *file, const char *path, struct err_info *info) {
-    if (file == NULL)
-        return false;
-    if (output_close(file, path, info) == ERR_NONE)
-        return true;
-    unlink(path);
-    return false;
-}
-
 int output_end(int exit_code) {
-
     if (fflush(stdout) == 0 && !ferror(stdout))
         return exit_code;
 
     output_record_error(stdout);
     if (output_errno == 0)
         output_errno = errno; /* fflush() failed without marking the stream */
-    /* A closed pipe (`| head -1`) is not an error, and neither is a run that it interrupted. */
     if (output_errno == EPIPE)
-        return exit_code == EXIT_INCONCLUSIVE ? EXIT_PASS : exit_code;
+        return exit_code;
 
     print(stderr, "ringleader: cannot write to stdout: %s\n", strerror(output_errno));
     clearerr(stdout);

@@ -12,7 +12,7 @@
 
 int diagnostics_report(enum err err, const struct err_info *info) {
     if (err == ERR_NONE || err == ERR_PIPE_CLOSED)
-        return EXIT_PASS;
+        return err_exit_code(err);
 
     const bool has_message = info->text[0] != '\0';
     fputs("ringleader: ", stderr);

@@ -514,7 +514,6 @@ enum err session_open(struct session *self, const struct session_options *option
 }
 
 void session_write_trace(struct session *self, FILE *file) {
-    self->trace_stream = file;
     trace_file_begin(&self->trace, &self->header, file);
     check_trace(self);
 }
@@ -726,11 +725,5 @@ enum err session_close(struct session *self) {
         signals_restart_grace_period(false);
 
     self->sink.put = NULL;
-
-    if (self->trace_stream != NULL && self->trace_stream != stdout &&
-        fclose(self->trace_stream) != 0 && self->err == ERR_NONE)
-        self->err =
-            err_describe(&self->info, ERR_WRITE, "cannot write the trace: %s", strerror(errno));
-
     return self->err;
 }

@@ -2,6 +2,7 @@
  * 256-colour xterm; the live terminal is drawn by curses instead. */
 #include "tui/draw/ansi.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -180,8 +181,8 @@ void ansi_record_frame(struct asciicast *self, const struct cells *cells, enum t
     if (self->rows == 0) {
         self->start_us = now_us;
         fprintf(self->file,
-                "{\"version\": 2, \"width\": %d, \"height\": %d, "
-                "\"env\": {\"TERM\": \"xterm-256color\"}}\n",
+                OUTPUT_RECORDING_BEGIN "\"width\": %d, \"height\": %d, "
+                                       "\"env\": {\"TERM\": \"xterm-256color\"}}\n",
                 cells->cols, cells->rows);
         text_append(&text, "\033[?25l"); /* hide the cursor */
     } else if (resized) {
@@ -194,8 +195,8 @@ void ansi_record_frame(struct asciicast *self, const struct cells *cells, enum t
 
     if (text.length > 0)
         write_event(self, now_us, 'o', text.data);
-    fflush(self->file);
-    output_record_error(self->file);
+    if ((fflush(self->file) != 0 || ferror(self->file)) && self->write_errno == 0)
+        self->write_errno = errno;
 }
 
 void ansi_record_marker(const struct asciicast *self, const char *label, int64_t now_us) {

@@ -17,6 +17,7 @@ void ansi_write(const struct cells *cells, enum theme theme, FILE *out);
  * borrowed. */
 struct asciicast {
     FILE *file;
+    int write_errno;  /* of the first failed write, or 0 */
     int64_t start_us; /* real time of the first frame */
 
     /* Size, theme and cells of the last frame.  `rows` is 0 before the first frame. */

@@ -188,7 +188,7 @@ static void choose_example(struct next_run *self, const char *name) {
 }
 
 static enum err open_log_dir(struct next_run *self, struct err_info *info) {
-    const struct log_dir logs = { self->options.log_dir, self->options.force };
+    const struct log_dir logs = { .path = self->options.log_dir, .force = self->options.force };
     struct text name = text_local(NAME_BYTES + sizeof "-2147483647-logs");
     text_append(&name, self->scenario != NULL ? self->header.scenario : "dashboard");
     if (self->number > 1)
@@ -251,12 +251,9 @@ static bool start_run(struct dashboard *d, const struct next_run *before) {
     is_ok = is_ok && number_trace_path(next, &error) == ERR_NONE;
     if (is_ok && subject_session_of(next->header.subject)->open_logs != NULL)
         is_ok = open_log_dir(next, &error) == ERR_NONE;
-    /* Open and close the trace file now to check that it is writable. */
-    if (is_ok && next->options.trace_path != NULL) {
-        FILE *file = output_open(tui_options_overwrite_policy(&next->options), next->trace_path,
-                                 OUTPUT_TRACE, &error);
-        is_ok = file != NULL && output_close(file, next->trace_path, &error) == ERR_NONE;
-    }
+    if (is_ok && next->options.trace_path != NULL)
+        is_ok = output_check(tui_options_overwrite_policy(&next->options), next->trace_path,
+                             OUTPUT_TRACE, &error) == ERR_NONE;
 
     if (is_ok) {
         next->is_starting = true;

@@ -1,15 +1,15 @@
 /* Reads and writes the progress file, which has one scenario name per line. */
 #include "tui/model/progress.h"
 
-#include <fcntl.h>
+#include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/output.h"
+#include "runtime/io/output_file.h"
 #include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/xdg_file.h"
@@ -76,14 +76,14 @@ const char *progress_lesson_to_begin(void) {
 /* Creates missing directories with mode 0700, as XDG requires.  A lesson is not interrupted for a
  * file that cannot be written, so errors are ignored. */
 static void append_progress(const struct text *text) {
+    struct output_file file;
+    struct err_info ignored;
     output_make_parents(progress.path, 0700);
-
-    const int fd = open(progress.path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
-    if (fd < 0)
+    if (output_file_open(&file, progress.path, OUTPUT_APPEND, &ignored) != ERR_NONE)
         return;
 
-    (void)!write(fd, text->data, text->length);
-    (void)close(fd);
+    (void)fputs(text->data, file.stream);
+    (void)output_file_close(&file, &ignored);
 }
 
 void progress_mark_finished(const struct builtin *scenario) {

@@ -18,6 +18,7 @@
 #include "core/trace/header.h"
 #include "core/trace/summary.h"
 #include "runtime/io/output.h"
+#include "runtime/io/output_file.h"
 #include "runtime/threads/memory.h"
 #include "tui/draw/screenshot.h"
 #include "tui/model/status_message.h"
@@ -77,10 +78,13 @@ bool save_scenario(struct dashboard *d, const char *path) {
         text_format(name, sizeof name, "%.*s", (int)length, base);
 
     struct err_info info;
-    FILE *out = output_create(file, d->is_scripted, &info);
-    if (out != NULL)
-        command_log_write_scenario(d->command_log, dashboard_present(d)->state, header, name, out);
-    if (!output_close_created(out, file, &info))
+    struct output_file out;
+    if (output_create(&out, file, d->is_scripted, &info) != ERR_NONE)
+        return status_message_error(d, "%s", info.text);
+
+    command_log_write_scenario(d->command_log, dashboard_present(d)->state, header, name,
+                               out.stream);
+    if (output_file_close(&out, &info) != ERR_NONE)
         return status_message_error(d, "%s", info.text);
 
     struct text command = text_local(COMMAND_LINE_BYTES);
@@ -106,10 +110,12 @@ bool save_screen(struct dashboard *d, const char *path) {
 
     screen_draw(d); /* redraw without the prompt */
     struct err_info info;
-    FILE *out = output_create(file, d->is_scripted, &info);
-    if (out != NULL)
-        screenshot_write(d->cells, format, d->theme, out);
-    if (!output_close_created(out, file, &info))
+    struct output_file out;
+    if (output_create(&out, file, d->is_scripted, &info) != ERR_NONE)
+        return status_message_error(d, "%s", info.text);
+
+    screenshot_write(d->cells, format, d->theme, out.stream);
+    if (output_file_close(&out, &info) != ERR_NONE)
         return status_message_error(d, "%s", info.text);
 
     status_message_info(d, "saved the screen as %s", file);
@@ -157,10 +163,12 @@ static bool write_new(const struct dashboard *d, const struct document *document
     enum document_format format = DOCUMENT_HTML;
     (void)document_format_of(file, &format);
 
-    FILE *out = output_create(file, d->is_scripted, info);
-    if (out != NULL)
-        document_write(document, format, out);
-    return output_close_created(out, file, info);
+    struct output_file out;
+    if (output_create(&out, file, d->is_scripted, info) != ERR_NONE)
+        return false;
+
+    document_write(document, format, out.stream);
+    return output_file_close(&out, info) == ERR_NONE;
 }
 
 static bool write_files(struct dashboard *d, const char *file, const char *second) {

@@ -233,6 +233,7 @@ static void write_fails_with(FILE *trace, enum err err, int exit) {
     assert_int_equal(status, ENGINE_FAILED);
     assert_int_equal(session.err, err);
     assert_int_equal(session.monitor.verdict.exit, exit);
+    (void)fclose(trace);
 }
 
 TEST(a_full_disk_ends_the_run_with_a_system_error) {
@@ -242,24 +243,26 @@ TEST(a_full_disk_ends_the_run_with_a_system_error) {
     EXPECT_TEXT(session.info.text, "cannot write the trace: [...]");
 }
 
-TEST(a_closed_pipe_ends_the_run_quietly) {
+TEST(a_closed_pipe_makes_the_run_inconclusive) {
     int fds[2];
     signal(SIGPIPE, SIG_IGN);
     assert_int_equal(pipe(fds), 0);
     close(fds[0]);
-    write_fails_with(fdopen(fds[1], "w"), ERR_PIPE_CLOSED, EXIT_PASS);
+    write_fails_with(fdopen(fds[1], "w"), ERR_PIPE_CLOSED, EXIT_INCONCLUSIVE);
 }
 
 TEST(a_run_that_is_ended_early_has_all_its_events_and_a_verdict_in_its_trace) {
     char *trace = NULL;
     size_t length, lines = 0;
     open_run(THREE "+100s note y\n");
-    session_write_trace(&session, open_memstream(&trace, &length));
+    FILE *file = open_memstream(&trace, &length);
+    session_write_trace(&session, file);
     for (int i = 0; i < 20; i++)
         assert_int_equal(session_next(&session, ENGINE_BLOCK, &event), ENGINE_EVENT);
     session_end_by_signal(&session, SIGTERM);
     for (int twice = 0; twice < 2; twice++)
         assert_int_equal(session_close(&session), ERR_NONE);
+    assert_int_equal(fclose(file), 0);
     for (size_t i = 0; i < length; i++)
         lines += trace[i] == '\n';
     assert_int_equal(lines, session.monitor.verdict.events + 2);
@@ -280,7 +283,8 @@ static char *trace_of(const char *setup, const struct command *command, bool str
     char *trace = NULL;
     size_t length;
     open_session(setup, (struct session_options){ .min_duration_us = 4 * US_PER_S });
-    session_write_trace(&session, open_memstream(&trace, &length));
+    FILE *file = open_memstream(&trace, &length);
+    session_write_trace(&session, file);
     session.until_us = US_PER_S;
     streamed_events = 0;
 
@@ -296,6 +300,7 @@ static char *trace_of(const char *setup, const struct command *command, bool str
     }
 
     assert_int_equal(session_close(&session), ERR_NONE);
+    assert_int_equal(fclose(file), 0);
     return trace;
 }
 

@@ -59,7 +59,15 @@ static enum err check_dir(struct log_dir logs, const char *path, struct err_info
     return err;
 }
 
-static enum err open_dir(const char *path, struct trace_header *header, struct err_info *info) {
+static bool is_copied(struct log_dir logs, const char *name) {
+    char path[PATH_MAX];
+    return logs.copied_from != NULL &&
+           text_format_exact(path, sizeof path, "%s/%s", logs.copied_from, name) &&
+           access(path, F_OK) == 0;
+}
+
+static enum err open_dir(struct log_dir logs, const char *path, struct trace_header *header,
+                         struct err_info *info) {
     char absolute[PATH_MAX];
     enum err err = ERR_NONE;
 
@@ -78,7 +86,7 @@ static enum err open_dir(const char *path, struct trace_header *header, struct e
         const char *log = next_log(dir);
         if (log == NULL)
             break;
-        if (unlinkat(dirfd(dir), log, 0) != 0)
+        if (!is_copied(logs, log) && unlinkat(dirfd(dir), log, 0) != 0)
             err = err_describe(info, ERR_WRITE, "cannot replace %s/%s: %s", text_excerpt(path, 200),
                                text_excerpt(log, 60), strerror(errno));
     }
@@ -98,5 +106,5 @@ enum err saved_logs_open(struct log_dir logs, const char *run, struct trace_head
         return output_error(logs.path, ERR_WRITE, strerror(ENAMETOOLONG), info);
 
     const enum err err = check_dir(logs, path.data, info);
-    return err != ERR_NONE ? err : open_dir(path.data, header, info);
+    return err != ERR_NONE ? err : open_dir(logs, path.data, header, info);
 }
