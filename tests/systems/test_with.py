@@ -190,8 +190,31 @@ def test_a_signal_reaches_the_command_while_the_cluster_still_runs(cli, sockets)
     with cli.start(f"with ./fake -- sh -c {shlex.quote(text)}", **sockets) as process:
         wait_for((cli.directory / "up").exists)
         process.terminate()
-        assert process.wait() == 0
-    assert cli.read("stdout") == "kill B\n"
+        assert process.wait() == 128 + signal.SIGTERM
+    assert cli.read("stdout").startswith("kill B\n")
+
+
+def test_a_report_that_cannot_be_written_is_not_a_pass(cli, sockets):
+    (cli.directory / "full.md").symlink_to("/dev/full")
+    with cli.start("with ./fake --report full.md -- true", **sockets) as process:
+        assert process.wait() == 125
+    assert "cannot write full.md" in cli.read("stderr")
+
+
+def test_a_failed_start_is_saved_beside_an_earlier_run(cli, sockets):
+    def keep(options):
+        with cli.start(f"with {options} --keep kept -- true", **sockets) as process:
+            return process.wait()
+
+    def saved():
+        return {path: path.read_bytes() for path in (cli.directory / "kept").rglob("*") if path.is_file()}
+
+    assert keep("./fake -n 4") == 0 and keep("./fake") == 0
+    earlier = saved()
+    assert sorted(path.name for path in earlier if path.name[1:] == ".log") == ["A.log", "B.log", "C.log"]
+    assert keep("'./fake broken'") == 125
+    assert earlier.items() < saved().items()
+    assert "--not-started-logs" in cli.read("stderr")
 
 
 def test_a_signal_before_the_cluster_is_ready_keeps_the_command_from_running(cli, sockets):

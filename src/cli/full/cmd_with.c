@@ -173,8 +173,9 @@ static struct entry *add_entry(const struct cluster_process *self, struct result
     return entry;
 }
 
-/* Saves the run if it failed or the options ask for it, and closes the reporter. */
-static void save(const struct cluster_process *self, struct reporter *reporter,
+/* Saves the run if it failed or the options ask for it, and closes the reporter.  Returns false if
+ * a requested file could not be written. */
+static bool save(const struct cluster_process *self, struct reporter *reporter,
                  struct campaign_run *run) {
     const bool has_not_formed = run->result.cause == CAUSE_NOT_STARTED &&
                                 run->result.err == ERR_NONE; /* an error has been printed */
@@ -183,7 +184,7 @@ static void save(const struct cluster_process *self, struct reporter *reporter,
                            options_has(self->options, "report");
     if (!is_wanted) {
         results_free(&reporter->results);
-        return;
+        return true;
     }
 
     struct entry *entry = add_entry(self, &reporter->results, run);
@@ -191,9 +192,11 @@ static void save(const struct cluster_process *self, struct reporter *reporter,
         print(stderr, "ringleader: %s\n", entry->reason);
     reporter_add(reporter, entry, run);
     (void)reporter_close(reporter);
+    return reporter->write_error_exit == EXIT_PASS;
 }
 
-static void run_cluster(struct cluster_process *self) {
+/* Returns false after an error. */
+static bool run_cluster(struct cluster_process *self) {
     const struct options *options = self->options;
     struct run_spec spec = options_run_spec(options);
     struct reporter_request output = options_reporter(options);
@@ -209,18 +212,19 @@ static void run_cluster(struct cluster_process *self) {
         options_check_needs(options, options_unmet_needs(options, spec.header.subject)) !=
             EXIT_PASS ||
         reporter_open(&reporter, &scenario_results, &output) != EXIT_PASS)
-        return;
+        return false;
 
     const struct campaign campaign = { .context = self, .execute = execute_run };
     struct campaign_run *run = campaign_execute_one(&campaign, &spec);
-    save(self, &reporter, run);
+    const bool is_ok = save(self, &reporter, run) && run_has_result(&run->result);
     campaign_run_release(run);
+    return is_ok;
 }
 
 static int cluster_main(void *context) {
-    run_cluster(context);
+    const bool is_ok = run_cluster(context);
     programs_close();
-    return 0;
+    return is_ok ? 0 : EXIT_WRAPPER_FAILED;
 }
 
 /* ---- the first process ---- */
@@ -281,12 +285,15 @@ static int with_main(const struct options *options) {
     }
 
     const long id = await_cluster(fds[0]);
-    const int code = id != 0 ? run_command(options->program, id, fds[0]) : EXIT_WRAPPER_FAILED;
+    int code = id != 0 ? run_command(options->program, id, fds[0]) : EXIT_WRAPPER_FAILED;
 
     sys_close(&fds[0]);
     signals_restart_grace_period(true);
-    while (waitpid(init, NULL, 0) < 0 && errno == EINTR)
+    int cluster_status = 0;
+    while (waitpid(init, &cluster_status, 0) < 0 && errno == EINTR)
         signals_restart_grace_period(true);
+    if (code == 0 && cluster_status != 0)
+        code = EXIT_WRAPPER_FAILED;
 
     /* Skip the exit handlers: LeakSanitizer's needs a child, and the container can have no more. */
     _exit(id == 0 && signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code);

@@ -11,6 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "runtime/program/process.h"
@@ -59,13 +60,24 @@ void foreground_exec(const struct foreground *self, char *const *command) {
     foreground_abort(self, error == ENOENT ? 127 : 126);
 }
 
+/* Returns true if the signal asks us to stop, and is not ignored as under nohup. */
+static bool is_stop_request(int number) {
+    struct sigaction action;
+    return number != SIGUSR1 && number != SIGUSR2 && sigaction(number, NULL, &action) == 0 &&
+           action.sa_handler != SIG_IGN;
+}
+
 /* A terminal that hangs up signals only its session's leader, so SIGHUP is always forwarded. */
-static void forward_signals(const struct foreground *self, pid_t child) {
+static void forward_signals(struct foreground *self, pid_t child) {
     struct signalfd_siginfo received;
     while (read(self->signal_fd, &received, sizeof received) == (ssize_t)sizeof received) {
         const int number = (int)received.ssi_signo;
-        if (number != SIGCHLD && (received.ssi_code != SI_KERNEL || number == SIGHUP))
-            (void)kill(child, number);
+        if (number == SIGCHLD || (received.ssi_code == SI_KERNEL && number != SIGHUP))
+            continue;
+
+        (void)kill(child, number);
+        if (is_stop_request(number))
+            self->stop_signal = number;
     }
 }
 
@@ -112,6 +124,10 @@ int foreground_wait(struct foreground *self, pid_t child, int hang_up_fd) {
     self->has_hung_up |= WIFSIGNALED(status) && fds[1].revents != 0;
     self->has_executed = read(self->failure_fds[0], &(char){ 0 }, 1) != 1;
     restore_terminal(self, WIFSIGNALED(status));
+
+    /* A command that was told to stop has not finished its work, however cleanly it exits. */
+    if (status == 0 && self->stop_signal != 0)
+        return EXIT_SIGNAL_BASE + self->stop_signal;
     return process_shell_status(status);
 }
 #endif

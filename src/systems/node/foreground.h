@@ -12,6 +12,7 @@ struct foreground {
     int terminal_fd; /* -1 unless this process is in the foreground of a terminal */
     struct termios terminal_settings;
     int failure_fds[2]; /* a pipe, to which the child writes if it cannot execute the command */
+    int stop_signal;    /* the last forwarded signal that asked the child to stop, or 0 */
     bool has_hung_up;   /* see foreground_wait() */
     bool has_executed;  /* set by foreground_wait(), unless the child called foreground_abort() */
 };
@@ -28,7 +29,8 @@ bool foreground_prepare(struct foreground *self);
 [[noreturn]] void foreground_exec(const struct foreground *self, char *const *command);
 
 /* Waits for the child, and returns its status as a shell reports it.  Forwards the signals that
- * other processes send.  The terminal sends its own to the child directly.
+ * other processes send.  The terminal sends its own to the child directly.  If the child exits
+ * with 0 after a signal that asks it to stop, returns 128 plus that signal.
  *
  * If `hang_up_fd` (which may be -1) becomes readable, the child gets SIGHUP, and SIGKILL two
  * seconds later.  self->has_hung_up is then set, unless the child has exited normally by itself.
