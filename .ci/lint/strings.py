@@ -6,6 +6,7 @@ initializers, variables, and functions that return a string or a text.  A functi
 is beyond this check; the build with AddressSanitizer finds that.
 
 Nothing is truncated silently: an exact text is checked, a path is exact text, and no format cuts a string.
+A path is recognized by its format, or by the function to which it is passed.
 """
 import glob
 import re
@@ -18,6 +19,20 @@ TOKEN = re.compile(r"""/\*.*?\*/|^[ \t]*\#(?:\\\n|[^\n])*|"(?:[^"\\]|\\.)*"|'(?:
 BLOCK_TEMPORARIES = {"text_temp", "text_excerpt", "text_local", "text_local_exact"}
 EXACT_TEXTS = {"text_init_exact", "text_local_exact"}
 DISPLAY_FORMATTERS = {"text_temp", "text_format", "short_format"}
+# What yields display text, and what stores it in its first argument.
+DISPLAY_VALUES = DISPLAY_FORMATTERS | {"text_excerpt", "text_local", "text_init"}
+DISPLAY_WRITERS = {"text_format", "text_copy", "text_init"}
+# Functions that take a path, and the positions of their paths.
+PATH_ARGUMENTS = {
+    **dict.fromkeys(("access", "chdir", "chmod", "fopen", "lstat", "mkdir", "mkdtemp", "mkfifo", "mknod", "nftw",
+                     "open", "opendir", "readlink", "realpath", "remove", "rmdir", "stat", "statvfs", "truncate",
+                     "unlink", "output_file_check", "output_make_parents", "output_replace", "sys_read_file"), (0,)),
+    **dict.fromkeys(("fstatat", "mkdirat", "openat", "readlinkat", "unlinkat", "output_check", "output_create",
+                     "output_file_open", "trace_source_open"), (1,)),
+    **dict.fromkeys(("link", "mount", "rename", "symlink"), (0, 1)),
+    "output_open": (2,),
+}
+INEXACT_PATH = "a path must not be shortened or escaped: use text_format_exact()"
 # Functions whose result points into their first argument, and into no other.
 RETURNS_FIRST = {"strchr", "strrchr", "strstr", "strcasestr", "strpbrk", "memchr", "memmem", "basename",
                  "dirname", "text_format", "text_init", "text_init_exact"}
@@ -127,6 +142,30 @@ class Source:
                     return j
         return -1
 
+    def has_display_text(self, first: int, end: int) -> bool:
+        """Returns whether the expression in the tokens [first, end) uses display text, directly or through
+        a local variable."""
+        return any(self.token[i] in DISPLAY_VALUES or self.holds_display_text(i) for i in range(first, end))
+
+    def holds_display_text(self, use: int) -> bool:
+        """Returns whether display text is stored in the local variable `use` before this use of it."""
+        token = self.token
+        if not self.is_name(use) or token[use - 1] in (".", "->") or token[use + 1] in ("(", "->"):
+            return False
+        declaration = self.declaration_of(use)
+        if declaration < 0 or self.opener[declaration] < 0:
+            return False
+        for i in range(declaration, use):
+            if token[i] != token[use] or token[i - 1] in (".", "->"):
+                continue
+            if token[i - 2] in DISPLAY_WRITERS and token[i - 1] == "(" and token[i + 1] == ",":
+                return True
+            if token[i + 1] == "=":
+                end = next(j for j in range(i, len(token)) if token[j] in ",;)" and self.opener[j] == self.opener[i])
+                if end < use and self.has_display_text(i + 2, end):
+                    return True
+        return False
+
 
 class Checker:
     def __init__(self, sources):
@@ -212,7 +251,12 @@ class Checker:
         if name in DISPLAY_FORMATTERS and not source.is_test:
             formats = [token[j] for j in range(i + 2, close) if token[j][0] == '"' and source.opener[j] == i + 1]
             if formats and PATH_FORMAT.fullmatch(formats[0]):
-                yield source.problem(i, "a path must not be shortened or escaped: use text_format_exact()")
+                yield source.problem(i, INEXACT_PATH)
+        if name in PATH_ARGUMENTS and not source.is_test and token[i - 1] not in (".", "->"):
+            bounds = [i + 1, *source.commas(i + 1), close]
+            for index in PATH_ARGUMENTS[name]:
+                if index + 1 < len(bounds) and source.has_display_text(bounds[index] + 1, bounds[index + 1]):
+                    yield source.problem(i, INEXACT_PATH)
 
     def check(self, source):
         for i, token in enumerate(source.token):

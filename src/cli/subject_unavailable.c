@@ -41,12 +41,12 @@ static enum file_class classify_files(const char *command) {
     enum file_class found = FILES_NONE;
     for (const char *at = command; *at != '\0'; at += strspn(at, " ")) {
         const size_t length = strcspn(at, " ");
-        struct text word = text_local(PATH_MAX);
+        struct text word = text_local_exact(PATH_MAX);
         struct stat status;
         text_append_n(&word, at, length);
         at += length;
 
-        if (stat(word.data, &status) != 0 || !S_ISREG(status.st_mode))
+        if (word.truncated || stat(word.data, &status) != 0 || !S_ISREG(status.st_mode))
             continue;
         if (is_adapter(word.data))
             return FILES_ADAPTER;

@@ -161,9 +161,9 @@ static bool has_capacity(const struct process_pool *self, int64_t bytes) {
 }
 
 static void empty_log(struct process *process) {
-    struct text path = text_local(PATH_MAX);
+    struct text path = text_local_exact(PATH_MAX);
     process_append_log_path(process, &path);
-    if (truncate(path.data, 0) == 0)
+    if (!path.truncated && truncate(path.data, 0) == 0)
         process->log_offset = 0;
 }
 

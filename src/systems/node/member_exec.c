@@ -151,7 +151,7 @@ static enum err describe_missing(const struct control_call *call, uint8_t node,
 static void announce_exec(pid_t cluster, pid_t member, uint8_t node, char *const *command) {
     struct member_exec_notice notice = { .node = node };
     struct text line = text_init(notice.command_line, sizeof notice.command_line);
-    struct text path = text_local(64);
+    struct text path = text_local_exact(64);
     text_appendf(&path, "/proc/%ld/fd/", (long)cluster);
 
     /* The dashboard's `:exec` comes as `sh -c LINE`, and LINE is what its user has typed. */
@@ -166,7 +166,7 @@ static void announce_exec(pid_t cluster, pid_t member, uint8_t node, char *const
     }
 
     read_variable(member, MEMBER_EXEC_PIPE_VARIABLE, &path);
-    const int pipe_fd = open(path.data, O_WRONLY | O_NONBLOCK | O_CLOEXEC);
+    const int pipe_fd = path.truncated ? -1 : open(path.data, O_WRONLY | O_NONBLOCK | O_CLOEXEC);
     if (pipe_fd < 0)
         return;
 
