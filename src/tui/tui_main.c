@@ -177,7 +177,7 @@ static int verdict_exit(void) {
     const struct verdict verdict =
         verdict_of(&session.monitor, time_max(session.now_us, session.monitor.state.now_us), 0);
 
-    /* No event shows that a recorded run was cut off. */
+    /* No event shows that a recorded run was cut short. */
     if (source != NULL && (!source->has_verdict || source->verdict.exit > EXIT_INCONCLUSIVE))
         return exit_code_most_severe(verdict.exit, EXIT_INCONCLUSIVE);
 

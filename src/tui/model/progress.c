@@ -1,7 +1,6 @@
 /* Reads and writes the progress file, which has one scenario name per line. */
 #include "tui/model/progress.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "core/base/require.h"
@@ -10,6 +9,7 @@
 #include "runtime/io/builtin.h"
 #include "runtime/io/output.h"
 #include "runtime/io/output_file.h"
+#include "runtime/io/print.h"
 #include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/xdg_file.h"
@@ -82,7 +82,7 @@ static void append_progress(const struct text *text) {
     if (output_file_open(&file, progress.path, OUTPUT_APPEND, &ignored) != ERR_NONE)
         return;
 
-    (void)fputs(text->data, file.stream);
+    print_lines(file.stream, text->data);
     (void)output_file_close(&file, &ignored);
 }
 
