@@ -270,9 +270,9 @@ static enum err commit_copy(const struct output_file *self, struct err_info *inf
         return output_error(self->name, ERR_WRITE, strerror(errno), info);
 
     enum err err = output_file_open(&copy, self->name, OUTPUT_REPLACE, info);
-    if (err == ERR_NONE)
+    if (copy.stream != NULL)
         err = output_file_copy(&copy, self->stream, info);
-    return err == ERR_NONE ? commit(&copy, info) : err;
+    return copy.stream != NULL ? commit(&copy, info) : err;
 }
 
 enum err output_file_close(struct output_file *self, struct err_info *info) {
