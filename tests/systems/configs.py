@@ -19,14 +19,14 @@ node.NODES[:] = "ABC"  # as for the verb `describe`
 def configured(name, *words, files=()):
     """Returns the adapter as the first node would see it.
 
-    `files` maps each value of --config, such as "B:redis.conf", to its text. It is a dictionary, or
-    a list of pairs if a value repeats.
+    `files` maps each value of --config, such as "B:redis.conf", to its text or bytes. It is a
+    dictionary, or a list of pairs if a value repeats.
     """
     files = list(files.items() if isinstance(files, dict) else files)
     with tempfile.TemporaryDirectory() as directory:
         copies = [Path(directory, str(number)) for number in range(len(files))]
         for copy, (_, text) in zip(copies, files, strict=True):
-            copy.write_text(text)
+            copy.write_bytes(text if isinstance(text, bytes) else text.encode())
 
         variables = {
             "CONFIG_FILES": "\n".join(map(str, copies)),

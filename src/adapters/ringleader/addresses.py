@@ -15,7 +15,7 @@ _LOOPBACK = re.compile(
     r"(?<![\w.:])(?:localhost(?:\.localdomain)?|(127(?:\.\d+){3})|::1)(?![\w.-])(?:]?[: ](\d+))?",
     re.IGNORECASE,
 )
-_PORT = re.compile(r"(?:^|[\s,/=])(?:[\w.*-]*|\[[^]]*]):(\d+)(?![\w:])")
+_PORT = re.compile(r"(?:^|[\s,/=])(?:[\w.*-]*|\[[^][]*]):(\d+)(?![\w:])")
 _REMOTE_IP = re.compile(r"(?<![\w.])(?!127\.|0\.)\d+(\.\d+){3}")
 # Excludes the addresses for clients, which may all be that of a load balancer.
 _ANNOUNCED_NAME = re.compile(

@@ -22,6 +22,7 @@ from ringleader import unsupported
 from ringleader.config import ConfigFile
 from ringleader.errors import UsageError
 from ringleader.node import LETTERS, NODE, NODES
+from ringleader.user_files import MAX_INCLUDES, check_expansion
 
 T = TypeVar("T")
 
@@ -63,6 +64,26 @@ class FileKind:
     # The complete member list. Empty if the file has none, or only seeds.
     members: Callable[[ConfigFile], Sequence[Member]] = lambda file: ()
     includes: Callable[[ConfigFile], Sequence[Include]] = lambda file: ()
+
+
+class _Expansion:
+    """Applies the limits to a file with all that it includes, directly or not, as often as it
+    does."""
+
+    def __init__(self, root: ConfigFile) -> None:
+        self._root = root
+        self._includes = 0
+        self._length = len(root.text)
+
+    def add(self, parts: Sequence[ConfigFile]) -> None:
+        """Counts the files of one directive."""
+        self._includes += max(1, len(parts))
+        if self._includes > MAX_INCLUDES:
+            problem = f"it has more than {MAX_INCLUDES:,} includes, with those of included files"
+            raise self._root.error(problem)
+        if parts:
+            self._length += sum(len(part.text) for part in parts)
+            check_expansion(self._root.name, self._length, "includes")
 
 
 def _non_empty(settings: Mapping[str, object]) -> dict[str, str]:
@@ -252,7 +273,7 @@ class Assignment:
                 for file in others
                 if fnmatchcase(PurePath(file.path).name, pattern)
                 and self._kind_of[file.path] in (kind, None)
-                and not unsupported.is_deployment(file)
+                and not self._cached_call(unsupported.is_deployment, file)
                 and include.path
                 not in (other.path for other in self._cached_call(kind.includes, file))
             ]
@@ -269,15 +290,16 @@ class Assignment:
         return found
 
     def _with_includes(
-        self, kind: FileKind, file: ConfigFile, others: Sequence[ConfigFile]
+        self, kind: FileKind, file: ConfigFile, others: Sequence[ConfigFile], total: _Expansion
     ) -> ConfigFile:
         """Returns a copy of `file` with `parts` filled in."""
         others = [other for other in others if other.path != file.path]
         parts = {}
         for include in self._cached_call(kind.includes, file):
             found = self._included(kind, file, include, others)
+            total.add(found)
             self._included_paths.update(part.path for part in found)
-            parts[include.path] = [self._with_includes(kind, part, others) for part in found]
+            parts[include.path] = [self._with_includes(kind, part, others, total) for part in found]
 
         # Nodes with the same includes share the copy, so it is parsed only once.
         key = (file, *(part for found in parts.values() for part in found))
@@ -287,27 +309,26 @@ class Assignment:
         """Returns the candidate files for a node, with their includes resolved."""
         files = [file for file in self._files if not file.nodes or node in file.nodes]
         return [
-            self._with_includes(kind, file, files)
+            self._with_includes(kind, file, files, _Expansion(file))
             for file in files
             if (kind := self._kind_of[file.path]) and file.path not in self._included_paths
         ]
 
     def _read_members(self, roots: Iterable[ConfigFile]) -> None:
         advice = "give only the file with the current list, as a template for all nodes"
-        first_lists: dict[FileKind | None, Sequence[Member]] = {}
+        first_names: dict[FileKind | None, set[tuple[str, str]]] = {}
         for file in roots:
             kind = self._kind_of[file.path]
-            members = kind.members(file) if kind else ()
+            members = self._cached_call(kind.members, file) if kind else ()
             if members and self.members and len(members) != len(self.members):
                 raise file.error(
                     f"it lists {len(members)} members, and another file {len(self.members)}; "
                     + advice
                 )
-            for member in (member for member in members if member.names):
-                peers = (one for one in first_lists.setdefault(kind, members) if one.names)
-                if not any(
-                    one.kind == member.kind and {*one.names} & {*member.names} for one in peers
-                ):
+            named = [{(one.kind, name) for name in one.names} for one in members if one.names]
+            if named:
+                known = first_names.setdefault(kind, set().union(*named))
+                if not all(names & known for names in named):
                     raise file.error(f"it lists other members than another file; {advice}")
             self.members = self.members or members
 

@@ -10,22 +10,22 @@ from collections.abc import Iterator, Mapping, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, field
 from enum import Enum
-from fnmatch import fnmatchcase
+from fnmatch import translate
 from functools import cache
 from pathlib import Path
 from typing import Any
 
 from ringleader.errors import UsageError
-from ringleader.library import Library
 from ringleader.node import LETTERS
 from ringleader.secret_names import is_secret_name, secrets_in_text
 from ringleader.settings import Tree
-
-yaml = Library("yaml", title="PyYAML")
+from ringleader.user_files import check_lines, file_error, line_at, read_text
+from ringleader.yaml_files import FAST_LOADER, load_yaml
 
 # Excludes {{ GetPrivateIP }} and similar, which HashiCorp's servers expand themselves.
 _PLACEHOLDER = re.compile(
-    r"^[^#;\n]*?(\{\{[-\s.$]*(?!Get[A-Z])\w.*\}\}|\{%.*%\}|<%.*%>)", re.MULTILINE
+    r"^[^#;\n]*?(\{\{[-\s.$]*(?!Get[A-Z])\w((?!\{\{).)*\}\}|\{%((?!\{%).)*%\}|<%((?!<%).)*%>)",
+    re.MULTILINE,
 )
 _PLAIN_WORD = re.compile(
     r"(-|PT)?\d{1,12}(\.\d+)?[a-zA-Z%]{0,3}(\d{1,2}s)?|[a-z_-]{1,24}|[A-Z_]{1,24}"
@@ -87,8 +87,13 @@ class Change:
     is_replaced: bool  # otherwise dropped
 
 
+@cache
+def _compile_globs(patterns: str) -> re.Pattern[str]:
+    return re.compile("|".join(map(translate, patterns.lower().split())) or "(?!)")
+
+
 def _matches(name: str, patterns: str) -> bool:
-    return any(fnmatchcase(name.lower(), pattern) for pattern in patterns.lower().split())
+    return bool(_compile_globs(patterns).match(name.lower()))
 
 
 def _as_text(value: object) -> str:
@@ -115,12 +120,6 @@ def find_secrets(name: str, value: object, patterns: str = "") -> list[str]:
     return list(secrets_in_text(str(value)))
 
 
-@cache
-def _load_yaml(text: str) -> Any:
-    """Cached, because each file is inspected several times and PyYAML is slow."""
-    return yaml.safe_load(text)
-
-
 @dataclass(eq=False)
 class ConfigFile:
     """A file passed with --config."""
@@ -141,14 +140,14 @@ class ConfigFile:
 
     def error(self, problem: str, line: int = 0) -> UsageError:
         """Returns a UsageError for this file. `problem` must not quote possibly secret values."""
-        return UsageError(f"{self.name}:{line}: {problem}" if line else f"{self.name}: {problem}")
+        return file_error(self.name, problem, line)
 
     def is_empty(self) -> bool:
         return not any(self.lines("#;"))
 
     def reject_template(self) -> None:
         if placeholder := _PLACEHOLDER.search(self.text):
-            line = self.text.count("\n", 0, placeholder.start()) + 1
+            line = line_at(self.text, placeholder.start())
             raise self.error("this is a template; give the file that is generated from it", line)
 
     def lines(self, comments: str = "#") -> Iterator[tuple[int, str]]:
@@ -167,19 +166,11 @@ class ConfigFile:
             settings[name.strip()] = value.strip()
         return settings
 
-    def yaml(self) -> Tree:
+    def yaml(self, loader: str = FAST_LOADER) -> Tree:
         """Parses a YAML or JSON file. The adapter must list `yaml` in its `libraries`."""
-        try:
-            tree = deepcopy(_load_yaml(self.text))
-        except yaml.MarkedYAMLError as error:
-            # The message would quote a password that starts with * or ! as an alias or tag.
-            problem = re.sub(r"""(alias|tag|handle) ['"].*""", r"\1", str(error.problem))
-            raise self.error(f"invalid YAML: {problem}", error.problem_mark.line + 1) from None
-        except (yaml.YAMLError, ValueError):
-            raise self.error("invalid YAML") from None
-
+        tree = deepcopy(load_yaml(self.name, self.text, loader))
         if not isinstance(tree, dict):
-            raise self.error("expected YAML with lines NAME: VALUE")
+            raise self.error("expected YAML with lines NAME: VALUE, with a space after the colon")
         return tree
 
     def mark_replaced(self, name: str, reason: Reason) -> None:
@@ -241,12 +232,15 @@ class ConfigFile:
 def shareable_values(files: Sequence[ConfigFile]) -> dict[str, str]:
     """Returns the recorded settings by name, with their distinct values in order. Results are
     shared and not every secret can be recognized, so only numbers and keywords are shown."""
-    secrets = {secret for file in files for secret in file.secrets}
+    secrets: dict[str, set[str]] = {}  # by first word
+    for secret in (secret for file in files for secret in file.secrets):
+        secrets.setdefault(secret.partition(" ")[0], set()).add(secret)
     values: dict[str, dict[str, None]] = {}
     for name, value in (pair for file in files for pair in file.values):
         text = " ".join(word.strip("'\"") for word in value.split())
         is_plain = all(map(_PLAIN_WORD.fullmatch, text.split()))
-        is_shown = is_plain and not any(f" {secret} " in f" {text} " for secret in secrets)
+        possible = (secret for word in {*text.split(" ")} for secret in secrets.get(word, ()))
+        is_shown = is_plain and not any(f" {secret} " in f" {text} " for secret in possible)
         values.setdefault(name, {})[(text or "(empty)") if is_shown else "(not shown)"] = None
     return {name: ", ".join(texts) for name, texts in values.items()}
 
@@ -263,7 +257,8 @@ def read_files(runs_commands: bool) -> list[ConfigFile]:
         if any(letter not in LETTERS for letter in letters):
             raise UsageError(f"--config {argument}: the system has no such node")
 
-        text = Path(copy).read_text("utf-8-sig", "surrogateescape")
+        text = read_text(copy, path)
+        check_lines(path, text)
         nodes = [LETTERS.index(letter) for letter in letters]
         files.append(ConfigFile(Path(path).name, text, runs_commands, path, nodes))
 

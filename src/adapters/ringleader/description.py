@@ -44,7 +44,7 @@ def _duration(seconds: float) -> str:
 
 
 def whole_seconds(time_s: float) -> str:
-    return f"{min(math.ceil(time_s), _MAX_FAILOVER_S)}s"
+    return f"{math.ceil(min(time_s, _MAX_FAILOVER_S))}s"
 
 
 def _checks_replicas(system: System) -> bool:

@@ -4,10 +4,12 @@ A *failure* is an exception that a fault can cause: OSError, Failed, or an error
 verbs' loops tolerate failures. Any other exception is a bug, and ends in a traceback.
 """
 
+import contextlib
 import math
+import signal
 import time
-from collections.abc import Callable
-from typing import ParamSpec, TypeVar
+from collections.abc import Callable, Iterator
+from typing import NoReturn, ParamSpec, TypeVar
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -61,3 +63,24 @@ def wait_until(
             return None
         time.sleep(every_s)
     return value
+
+
+class _Alarm(BaseException):
+    """Passes through code that catches Exception."""
+
+
+@contextlib.contextmanager
+def time_limit(timeout_s: float) -> Iterator[None]:
+    """Raises TimeoutError in code that has no timeout of its own. Only for the main thread."""
+
+    def interrupt(*_: object) -> NoReturn:
+        raise _Alarm
+
+    signal.signal(signal.SIGALRM, interrupt)
+    signal.setitimer(signal.ITIMER_REAL, timeout_s)
+    try:
+        yield
+    except _Alarm:
+        raise TimeoutError from None
+    finally:
+        signal.setitimer(signal.ITIMER_REAL, 0)

@@ -4,9 +4,11 @@ import os
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from ringleader.config import ConfigFile, Reason, Rules, find_secrets, has_host_name
 from ringleader.settings import seconds
+from ringleader.user_files import check_depth, check_expansion
 
 NAME = "haproxy.cfg"
 STAND_IN_CHECK_PORT = 9200  # our health check replies here, in place of a script of the user's
@@ -54,7 +56,7 @@ _OPTIONS = {
 }
 
 _WORD = re.compile(r"""#.*|(?:\\.|"(?:\\.|[^"\\])*"|'[^']*'|[^\s#])+""")
-_VARIABLE = re.compile(r"\$(?:\{(\w+)(?:-([^}]*))?\}|([A-Za-z_]\w*))")
+_VARIABLE = re.compile(r"\$(?:\{(\w+)(?:-((?:(?!\$\{)[^}])*))?\}|([A-Za-z_]\w*))")
 _ESCAPE = re.compile(r"""\\(?:x([\da-fA-F]{2})|([rnt \\#'"$]))""")
 _IP_ADDRESS = re.compile(r"\d+(?:\\?\.\d+){3}")
 _REDIS_LOGIN = re.compile(r"(?im)^AUTH +(?:\S+ +)?(\S+)")
@@ -63,9 +65,11 @@ _SECRET = re.compile(
 )
 _REJECTS = re.compile(r"(tcp-request \w+|http-request) (reject|deny|silent-drop|auth)\b")
 _SERVER_STATE = re.compile(r"nbsrv|srv_is_up|connslots")
-_PRIMARY_CHECK = re.compile(r"expect [^!\n]*master(?!_)|/(primary|master|leader|read-write)\b")
+_PRIMARY_CHECK = re.compile(
+    r"expect [^!\n]{0,200}master(?!_)|/(primary|master|leader|read-write)\b"
+)
 _REPLICA_CHECK = re.compile(
-    r"expect (?:[^!\n]*slave\b|! .*master)|/(replica|read-only|standby|a?sync)"
+    r"expect (?:[^!\n]{0,200}slave\b|! .{0,200}master)|/(replica|read-only|standby|a?sync)"
 )
 _REPLICA_NAME = re.compile(r"(?i)replica|slave|standby|read(?!.?write)|(?<![a-z])ro(?![a-z])")
 _DATABASE_PORTS = {3306, 5432, 5672, 6379, 8200}
@@ -110,11 +114,11 @@ class Line:
     number: int
     words: Sequence[str]  # as written
 
-    @property
+    @cached_property
     def text(self) -> str:
         return " ".join(map(_unquote, self.words))
 
-    @property
+    @cached_property
     def name(self) -> str:
         has_two_words = self.words[0] in ("stats", "option", "tcp-check", "http-check")
         return " ".join(self.words[: 2 if has_two_words else 1])
@@ -130,7 +134,7 @@ class Section:
     def kind(self) -> str:
         return self.head.words[0]
 
-    @property
+    @cached_property
     def name(self) -> str:
         return "".join(map(_unquote, self.head.words[1:2]))
 
@@ -140,10 +144,20 @@ class Section:
     def with_defaults(self) -> list["Section"]:
         return [*(self.defaults.with_defaults() if self.defaults else ()), self]
 
-    @property
+    @cached_property
     def text(self) -> str:
         """Returns the inherited lines, followed by the section's own."""
-        return "\n".join(line.text for item in self.with_defaults() for line in item.lines)
+        inherited = [self.defaults.text] if self.defaults else []
+        return "\n".join([*inherited, *(line.text for line in self.lines)])
+
+    @cached_property
+    def server_acls(self) -> set[str]:
+        """Returns the names of the ACLs that depend on the state of servers."""
+        return {acl.words[1] for acl in self.named("acl") if _SERVER_STATE.search(acl.text)}
+
+    @cached_property
+    def queries_sentinels(self) -> bool:
+        return bool(re.search(r"(?i)send sentinel ", self.text))
 
 
 @dataclass(frozen=True)
@@ -172,17 +186,24 @@ def matches(file: ConfigFile) -> bool:
 
 def _sections(file: ConfigFile) -> list[Section]:
     sections = [Section(Line(0, ["global"]))]  # for a leading conditional
+    last_defaults: dict[str | None, Section] = {}  # by name; None for any name
     for line in _lines(file):
         if line.name not in _SECTIONS:
             sections[-1].lines.append(line)
             continue
 
-        defaults = [item for item in sections if item.kind == "defaults"]
+        defaults = last_defaults.get(None) if line.name in _PROXIES else None
         if line.words[-2:-1] == ["from"]:
-            defaults = [item for item in defaults if item.name == line.words[-1]]
-        elif line.name not in _PROXIES:
-            defaults = []
-        sections.append(Section(line, defaults[-1] if defaults else None))
+            defaults = last_defaults.get(line.words[-1])
+        sections.append(section := Section(line, defaults))
+        check_depth(file.name, len(section.with_defaults()), line.number)
+        if section.kind == "defaults":
+            last_defaults[None] = last_defaults[section.name] = section
+
+    length = 0
+    for section in sections:
+        length += len(section.text)
+        check_expansion(file.name, length, "defaults", section.head.number)
 
     # HAProxy makes up this section from /etc/resolv.conf.
     is_used = any(re.search(r" resolvers default(?!\S)", item.text) for item in sections)
@@ -216,8 +237,12 @@ class HaproxyConfig:
         # The Redis adapter adds the ports of servers that have no password in the test.
         self.ports_without_login: set[int] = set()
 
-        self._sentinels = [item for item in self._sections if self._is_for_sentinels(item)]
-        candidates = self._find_backends()
+        self._backends_by_name = {
+            item.name: item for item in self._sections if item.kind in ("listen", "backend")
+        }
+        # The dictionaries of sections are ordered sets.
+        self._sentinels = dict.fromkeys(filter(self._is_for_sentinels, self._sections))
+        candidates = dict.fromkeys(self._find_backends())
         self._entry = self._find_entry(candidates)
         self.port = self._ports(self._entry)[0]  # the write port
         entry_backends = [item for item in self._reached(self._entry) if item in candidates]
@@ -228,9 +253,12 @@ class HaproxyConfig:
         endpoints = {(item.host, item.port) for item in servers}
         self._shares_hosts = len(endpoints) > len({item.host for item in servers})
         keys = set(map(self._key, servers))
-        self._backends = [
+        self._backends = dict.fromkeys(
             item for item in candidates if keys & set(map(self._key, self._servers(item)))
-        ]
+        )
+        self._server_ports = {item.port for item in self._servers(*self._backends)}
+        in_use = *self._backends, *self._sentinels
+        self._in_use = {section for item in in_use for section in item.with_defaults()}
 
         # Each member's names and hosts in this file.
         self.members: dict[str, set[str]] = {}
@@ -277,8 +305,12 @@ class HaproxyConfig:
     def _reached(self, frontend: Section) -> list[Section]:
         """Returns the backends to which a section can send a client."""
         names = re.findall(r"(?m)^(?:use|default)_backend (\S+)", frontend.text)
-        backends = [item for item in self._sections if item.kind in ("listen", "backend")]
-        return [item for item in backends if item is frontend or item.name in names]
+        backends = {
+            self._backends_by_name[name] for name in names if name in self._backends_by_name
+        }
+        if frontend.kind in ("listen", "backend"):
+            backends.add(frontend)
+        return sorted(backends, key=lambda item: item.head.number)
 
     def _key(self, server: Server) -> str:
         return f"{server.host}:{server.port}" if self._shares_hosts else server.host
@@ -287,8 +319,8 @@ class HaproxyConfig:
         ports = {server.port for server in self._servers(section)}
         if not ports or not self._target.sentinel_port:
             return False
-        queries = re.search(r"(?i)send sentinel ", section.text) and " port " not in section.text
-        return bool(queries) or self._target.sentinel_port in ports
+        queries = section.queries_sentinels and " port " not in section.text
+        return queries or self._target.sentinel_port in ports
 
     def _find_backends(self) -> list[Section]:
         """Returns this system's backends, identified by port or health check."""
@@ -316,7 +348,7 @@ class HaproxyConfig:
             item for item in possible if known & {(s.host, s.port) for s in self._servers(item)}
         ]
 
-    def _find_entry(self, backends: Sequence[Section]) -> Section:
+    def _find_entry(self, backends: Collection[Section]) -> Section:
         """Returns the first write frontend."""
 
         def rank(frontend: Section) -> tuple[bool, bool, bool]:
@@ -336,9 +368,9 @@ class HaproxyConfig:
             raise self.file.error("it leads only to replicas, and the test's clients have to write")
         return entry
 
-    def _frontends_of(self, backends: Sequence[Section]) -> list[Section]:
+    def _frontends_of(self, backends: Collection[Section]) -> list[Section]:
         sections = (item for item in self._sections if item.kind in _PROXIES and self._ports(item))
-        return [item for item in sections if {*self._reached(item)} & {*backends}]
+        return [item for item in sections if any(one in backends for one in self._reached(item))]
 
     def cluster_ports(self) -> list[int]:
         """Returns the ports that lead to the cluster, with `port` first."""
@@ -425,7 +457,7 @@ class HaproxyConfig:
     def _is_unrelated(self, section: Section) -> bool:
         """Returns true if a section routes only to servers outside the cluster."""
         backends = [item for item in self._reached(section) if self._servers(item)]
-        return bool(backends) and not {*backends} & {*self._backends, *self._sentinels}
+        return bool(backends) and self._in_use.isdisjoint(backends)
 
     def _render_section(self, section: Section) -> Iterator[Line]:
         is_foreign = section.kind in _PROXIES and self._is_unrelated(section)
@@ -482,8 +514,7 @@ class HaproxyConfig:
         """Returns the name of a rule that rejects clients, unless it depends on server state."""
         rule = _REJECTS.match(line.text)
         used = {word.lstrip("!") for word in line.words}
-        conditions = [line, *(acl for acl in section.named("acl") if acl.words[1] in used)]
-        is_about_servers = any(_SERVER_STATE.search(item.text) for item in conditions)
+        is_about_servers = _SERVER_STATE.search(line.text) or used & section.server_acls
         return rule[0] if rule and not is_about_servers else ""
 
     def _render_bind(self, section: Section, line: Line) -> Iterator[Sequence[str]]:
@@ -530,15 +561,12 @@ class HaproxyConfig:
         """Returns a node's address, or its host name if the user's file has one in this place."""
         return self._host_names.get(address, address) if has_host_name(configured) else address
 
-    def _is_in_use(self, section: Section) -> bool:
-        return any(section in item.with_defaults() for item in [*self._backends, *self._sentinels])
-
     def _with_options(
         self, section: Section, line: Line, start: Sequence[str], options: Sequence[str]
     ) -> list[str]:
         words, rest = list(start), iter(options)
         for word in rest:
-            if word == "agent-check" and self._is_in_use(section):
+            if word == "agent-check" and section in self._in_use:
                 raise self.file.error("the test has no agent for `agent-check`", line.number)
             if word in _OPTIONS:
                 reason, has_argument = _OPTIONS[word]
@@ -547,7 +575,7 @@ class HaproxyConfig:
                     next(rest, None)
             elif word == "init-addr":
                 words += [word, self._initial_address(line, next(rest, ""))]
-            elif word == "port" and self._is_in_use(section):
+            elif word == "port" and section in self._in_use:
                 words += [word, str(self._check_port(section, line, next(rest, "")))]
             else:
                 words.append(word)
@@ -561,11 +589,9 @@ class HaproxyConfig:
 
     def _check_port(self, section: Section, line: Line, word: str) -> int:
         target, configured = self._target, self._port_number(word, line)
-        if configured == target.port or configured in (
-            item.port for item in self._servers(*self._backends)
-        ):
+        if configured == target.port or configured in self._server_ports:
             port: int | None = target.port
-        elif section in self._sentinels or re.search(r"(?i)send sentinel ", section.text):
+        elif section in self._sentinels or section.queries_sentinels:
             port = target.sentinel_port
         else:
             port = configured if configured == target.sentinel_port else target.check_port
@@ -588,6 +614,14 @@ class HaproxyConfig:
         self.file.mark_replaced("tcp-check send AUTH", Reason.ACCESS)
         return _quote(text)
 
+    @cached_property
+    def _members_by_check(self) -> dict[str, str]:
+        """Maps each expected address to a server with a host name, assuming the same order."""
+        lines = (item for section in self._sentinels for item in section.named("tcp-check expect"))
+        hosts = dict.fromkeys(ip for item in lines for ip in _IP_ADDRESS.findall(item.text))
+        is_complete = len(hosts) == len(self.members)
+        return dict(zip(hosts, self.members, strict=True)) if is_complete else {}
+
     def _with_address(self, line: Line, word: str) -> str:
         """Rewrites the master's address or host name that a Sentinel check expects."""
         text = _unquote(word)
@@ -595,16 +629,11 @@ class HaproxyConfig:
             return word
 
         host = written.replace("\\", "")
-        keys = {key: key for key in self.members}
-        if host not in keys:  # the servers have host names; assume the checks are in the same order
-            lines = (item for section in self._sentinels for item in section.named(line.name))
-            hosts = dict.fromkeys(ip for item in lines for ip in _IP_ADDRESS.findall(item.text))
-            keys = dict(zip(hosts, keys, strict=True)) if len(hosts) == len(keys) else {}
-        if host not in keys:
+        if not (key := host if host in self.members else self._members_by_check.get(host)):
             raise self.file.error(
                 "the check expects an address that does not identify one server", line.number
             )
 
         self.file.mark_replaced(line.name, Reason.ADDRESS)
-        address = self._addresses.get(keys[host], "no-such-node")
+        address = self._addresses.get(key, "no-such-node")
         return _quote(text.replace(written, self._like(host, address)))

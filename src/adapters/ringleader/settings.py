@@ -42,15 +42,21 @@ def redact_values(message: str, settings: Mapping[str, Any]) -> str:
     return re.sub(f"{enclosed}|{bare}", replacement, message)
 
 
+def _merge_into(result: Tree, tree: Mapping[str, Any]) -> None:
+    for key, value in tree.items():
+        if not isinstance(value, Mapping):
+            result[key] = value
+            continue
+        if not isinstance(result.get(key), dict):
+            result[key] = {}
+        _merge_into(result[key], value)
+
+
 def merge(*trees: Mapping[str, Any]) -> Tree:
     """Merges nested settings recursively. Later values win."""
     result: Tree = {}
     for tree in trees:
-        for key, value in tree.items():
-            if isinstance(value, Mapping):
-                earlier = result.get(key)
-                value = merge(earlier if isinstance(earlier, Mapping) else {}, value)
-            result[key] = value
+        _merge_into(result, tree)
     return result
 
 
@@ -65,7 +71,7 @@ def parse_value(text: str) -> Any:
     """Parses `text` as JSON, or returns it unchanged if that fails."""
     try:
         return json.loads(text)
-    except ValueError:
+    except (ValueError, RecursionError):
         return text
 
 

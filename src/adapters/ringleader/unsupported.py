@@ -36,7 +36,7 @@ _DEPLOYMENTS = (
 _OTHERS = (
     _Format(
         "a Kubernetes manifest or an operator's resource",
-        r'^(apiVersion|\s*"apiVersion"):',
+        r'^(apiVersion|[ \t]*"apiVersion"):',
         _KUBECTL,
     ),
     _Format("a systemd unit", r"^\[(Unit|Service)]", _DOCKER),
@@ -45,7 +45,7 @@ _OTHERS = (
         r"\A(?:[ \t]*(?:#.*)?\n)*(export +)?[A-Z][A-Z\d_]*=",
         _DOCKER,
     ),
-    _Format("Helm values or other YAML", r"^[\w.-]+:\s*\n\s+[\w.-]+:", _KUBECTL),
+    _Format("Helm values or other YAML", r"^[\w.-]+:[ \t]*\n\s+[\w.-]+:", _KUBECTL),
 )
 
 _POOLERS = {

@@ -7,10 +7,9 @@ from itertools import groupby
 
 from ringleader.assignment import FileKind, Member
 from ringleader.config import ConfigFile, Reason, Rules, specific_host
+from ringleader.user_files import check_depth, check_name
 
 Settings = dict[str, str]
-
-MAX_DEPTH = 5
 
 RULES = Rules(
     replaced={
@@ -49,9 +48,11 @@ def _sections(file: ConfigFile) -> list[tuple[str, Settings]]:
     for number, line in file.lines():
         name, colon, value = line.partition(":")
         prefix, settings = opened[-1]
-        if "{" in name and len(opened) < MAX_DEPTH:
+        check_name(file.name, len(prefix + name), number)
+        if "{" in name:
             sections.append((f"{prefix}{name.partition('{')[0].strip()}.", {}))
             opened.append(sections[-1])
+            check_depth(file.name, len(opened), number)
         elif line.startswith("}") and len(opened) > 1:
             opened.pop()
         elif colon and "." not in name:
@@ -121,7 +122,7 @@ def members(count: int, has_device: bool) -> list[Member]:
 
 COROSYNC_CONF = FileKind(
     "corosync.conf",
-    matches=lambda file: re.search(r"(?m)^\s*(totem|nodelist|quorum)\s*\{", file.text),
+    matches=lambda file: re.search(r"(?m)^[ \t]*(totem|nodelist|quorum)\s*\{", file.text),
     source="cat /etc/corosync/corosync.conf",
     address=_address,
     members=_members,

@@ -10,6 +10,7 @@ from ringleader.config import ConfigFile, Reason, Rules, literal_name, specific_
 from ringleader.errors import UsageError
 from ringleader.options import parse_flags
 from ringleader.settings import Tree
+from ringleader.user_files import check_lines
 
 ELECTION_SETTINGS = ("heartbeat-interval", "election-timeout", "pre-vote")
 RULES = Rules(
@@ -70,7 +71,7 @@ def _is_yaml(file: ConfigFile) -> bool:
     try:
         names = list(map(str, file.yaml()))
     except UsageError:
-        names = re.findall(r"""(?m)^(?:[{\s]*")?([\w-]+)"?:""", file.text)
+        names = re.findall(r"""(?m)^(?:[{ \t]*")?([\w-]+)"?:""", file.text)
     is_common = bool(names) and all(map(_COMMON_NAME.fullmatch, names))
     return is_common or any(map(_DISTINCTIVE_NAME.fullmatch, names))
 
@@ -81,6 +82,7 @@ def _variables(file: ConfigFile) -> dict[str, str]:
         return lines[0].replace("\\\n", "") + "\n" * lines[0].count("\n")
 
     text = re.sub(r"(?m)^(?![ \t]*[#;])(?:.*\\\n)+.*", joined, file.text)
+    check_lines(file.name, text)
     variables = {}
     for left, right in replace(file, text=text).assignments("#;").items():
         name = left.removeprefix("export").strip()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ipaddress
 import re
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import PurePath
@@ -12,10 +13,11 @@ from ringleader.assignment import FileKind, Include
 from ringleader.config import ConfigFile, Reason, Rules
 from ringleader.node import IP, NODE, NODES, address_of
 from ringleader.peers import relocate
+from ringleader.user_files import check_depth, check_expansion
 from ringleader.virtual_ip import INTERFACE, PREFIX_BITS, SERVICE_CHECK, virtual_address
 
 CHECK = f'"{SERVICE_CHECK}"'
-MAX_DEPTH = 10
+MAX_HOSTS = 32  # the file is parsed once for each
 
 RULES = Rules(
     replaced={
@@ -41,6 +43,7 @@ RULES = Rules(
 )
 
 _WORD = re.compile(r'[#!].*|"(?:\\.|[^"\\])*"|[{}]|(?:\$\{\w+\}|[^\s{}#!])+')
+_MACRO = re.compile(r"\$\{(\w+)\}|\$(\w+)")
 _INCLUDE = re.compile(r"^[ \t]*include[rmwba]?[ \t]+(\S+)", re.MULTILINE)
 _TOP_BLOCK = re.compile(
     r"^[ \t]*(@\S+[ \t]+)?(global_defs|vrrp_(instance|script|sync_group|track_\w+)|virtual_server)"
@@ -96,6 +99,8 @@ def _includes(file: ConfigFile) -> list[Include]:
 def hosts_of(file: ConfigFile) -> list[str]:
     """Returns the hosts named by conditional lines. "" means any other host."""
     hosts = list(dict.fromkeys(re.findall(r"^[ \t]*@\^?(\S+)", file.text, re.MULTILINE)))
+    if len(hosts) > MAX_HOSTS:
+        raise file.error(f"its conditional lines name more than {MAX_HOSTS} hosts")
     return hosts if len(hosts) > 1 else [*hosts, ""]
 
 
@@ -115,35 +120,43 @@ def _lines(file: ConfigFile, host: str) -> Iterator[tuple[int, str]]:
 def _parse(file: ConfigFile, host: str) -> Entry:
     blocks: list[list[Entry]] = [[]]
     defined = {"_INSTANCE": host or "node", "_PWD": "/etc/keepalived"}
+    length = 0
 
     for number, line in _lines(file, host):
-        if definition := re.fullmatch(r"\$(\w+)\s*=\s*(.*[^\\])", line):
+        if definition := re.fullmatch(r"\$(\w+)\s*=\s*(?!\s)(.*[^\\])", line):
             defined[definition[1]] = definition[2]
             continue
-        line = re.sub(
-            r"\$\{(\w+)\}|\$(\w+)", lambda use: defined.get(use[1] or use[2], use[0]), line
-        )
+        uses = _MACRO.findall(line)
+        length += len(line) + sum(len(defined.get(a or b, "")) for a, b in uses)
+        check_expansion(file.name, length, "macros", number)
+        line = _MACRO.sub(lambda use: defined.get(use[1] or use[2], use[0]), line)
         if line.startswith(("~", "$")):
             raise file.error(
                 "only $NAME=VALUE macros are supported; expand this one by hand", number
             )
 
-        entry = None
+        entries: list[tuple[Entry, list[str]]] = []  # those of this line, with their words
+        is_open = False  # the next word belongs to the last of them
         for word in _WORD.findall(line):
-            if word == "{" and blocks[-1] and len(blocks) < MAX_DEPTH:
+            if word == "{" and blocks[-1]:
                 blocks.append([])
-                blocks[-2][-1].block, entry = blocks[-1], None
+                blocks[-2][-1].block, is_open = blocks[-1], False
+                check_depth(file.name, len(blocks), number)
             elif word == "}" and len(blocks) > 1:
                 blocks.pop()
-                entry = None
+                is_open = False
             elif word == "{":
                 raise file.error("unexpected {", number)
             elif word[0] in "#!":
                 break
-            elif entry:
-                entry.value = f"{entry.value} {word}".lstrip()
+            elif is_open:
+                entries[-1][1].append(word)
             else:
-                blocks[-1].append(entry := Entry(word))
+                blocks[-1].append(Entry(word))
+                entries.append((blocks[-1][-1], []))
+                is_open = True
+        for entry, words in entries:
+            entry.value = " ".join(words)
 
     for outer in blocks[:-1]:
         outer[-1].is_closed = False
@@ -195,7 +208,9 @@ class _Network:
 
     def adapt(self, file: ConfigFile, root: Entry) -> None:
         original = [instance.get("virtual_router_id") for instance in instances(root)]
-        for index, instance in enumerate(instances(root)):
+        unused = set(map(str, range(1, 256))) - {*original}
+        seen: Counter[str] = Counter()
+        for router_id, instance in zip(original, instances(root), strict=True):
             instance.set("interface", INTERFACE)
             for addresses in instance.all("virtual_ipaddress", "virtual_ipaddress_excluded"):
                 file.mark_replaced(addresses.name, Reason.ADDRESS)
@@ -204,12 +219,13 @@ class _Network:
                 replacement = dict.fromkeys(self._address(line.name) for line in addresses)
                 addresses.block = list(map(Entry, replacement))
 
-            if earlier := original[:index].count(original[index]):  # same ID on another network
-                free = set(map(str, range(1, 256))) - {*original, *self._router_ids.values()}
-                key = original[index], earlier
-                instance.set(
-                    "virtual_router_id", self._router_ids.setdefault(key, min(free, default=""))
-                )
+            seen[router_id] += 1
+            if seen[router_id] > 1:  # same ID on another network
+                free = unused - {*self._router_ids.values()}
+                key = router_id, seen[router_id]
+                if free and key not in self._router_ids:
+                    self._router_ids[key] = min(free)
+                instance.set("virtual_router_id", self._router_ids.get(key, ""))
                 file.mark_replaced("virtual_router_id", Reason.ADDRESS)
 
     def _address(self, text: str) -> str:
@@ -280,10 +296,9 @@ def relocate_peers(hosts: Sequence[tuple[ConfigFile, str]], index: int, root: En
     """Maps each unicast_peer list in `root`, which read() has made of hosts[index]. `hosts` has
     the file and the conditional host of each node that the files describe."""
     originals = [instances(_parse(file, host)) for file, host in hosts]
+    by_name = [{item.value: item for item in reversed(items)} for items in originals]
     for number, instance in enumerate(instances(root)):
-        same = [
-            next((i for i in items if i.value == instance.value), Entry("")) for items in originals
-        ]
+        same = [items.get(instance.value, Entry("")) for items in by_name]
         same[index] = originals[index][number]
         listed = {peer for item in same for peer in _peers(item)}
         # Without a source address, a node is one of the hosts that its own list omits.

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from ringleader.assignment import FileKind
-from ringleader.config import ConfigFile, Reason, Rules, specific_host, yaml
+from ringleader.config import ConfigFile, Reason, Rules, specific_host
 from ringleader.errors import UsageError
 from ringleader.settings import Tree
 
@@ -47,8 +47,7 @@ def _settings(file: ConfigFile) -> Tree:
     if _OLD_FORMAT.search(file.text):
         raise file.error("this is the old format with lines NAME=VALUE; give the file as YAML")
 
-    file.yaml()  # only validates: unlike mongod, it reads `off` as false
-    return dict(flatten(yaml.load(file.text, yaml.BaseLoader)))
+    return dict(flatten(file.yaml("CBaseLoader")))  # like mongod, it reads `off` as text
 
 
 def filter_settings(file: ConfigFile) -> Tree:

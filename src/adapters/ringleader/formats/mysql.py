@@ -101,7 +101,7 @@ def parse(file: ConfigFile) -> Iterator[tuple[ConfigFile, Setting]]:
 
 def _filter_plugins(file: ConfigFile, line: Setting) -> Iterator[Setting]:
     """Accepts only the clone plugin. The `mysql` adapter loads group_replication itself."""
-    for library in re.findall(r"([\w-]+)(?:\.so|\.dll)?\s*(?:;|$)", line.value):
+    for library in re.findall(r"(?<![\w-])([\w-]+)(?:\.so|\.dll)?\s*(?:;|$)", line.value):
         if library == "mysql_clone":
             yield Setting("plugin_load_add", "mysql_clone.so")
         elif library != "group_replication":

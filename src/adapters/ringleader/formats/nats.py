@@ -12,6 +12,7 @@ from ringleader.config import ConfigFile, Reason, Rules, has_host_name, literal_
 from ringleader.formats.blocks import Bare, Block, has_settings, parse_blocks
 from ringleader.node import NODE
 from ringleader.settings import Tree, flatten, merge, nested
+from ringleader.user_files import check_depth, check_tree
 
 CLIENT = {"user": "ringleader", "pass": "ringleader"}
 OPERATOR = {"user": "ringleader-operator", "pass": "ringleader"}  # in the system account
@@ -53,20 +54,21 @@ _RULES = Rules(
 )
 
 
-def _with_includes(file: ConfigFile, value: Any) -> Any:
+def _with_includes(file: ConfigFile, value: Any, depth: int = 1) -> Any:
     """Returns `value` with its includes expanded."""
     if isinstance(value, str):
         return value
+    check_depth(file.name, depth)
     if not isinstance(value, Block):
-        return [_with_includes(file, item) for item in value]
+        return [_with_includes(file, item, depth + 1) for item in value]
 
     block = Block()
     for name, item in value:
         if name != "include":
-            block.append((name, _with_includes(file, item)))
+            block.append((name, _with_includes(file, item, depth + 1)))
         else:
             for part in file.parts.get(str(item), ()):
-                block += _with_includes(part, parse_blocks(part))
+                block += _with_includes(part, parse_blocks(part), depth)
     return block
 
 
@@ -125,6 +127,7 @@ def _is_hashed(password: object) -> bool:
 
 def _parse(file: ConfigFile, environment: Mapping[str, str]) -> Tree:
     resolve = _Resolver(environment).resolve(_with_includes(file, parse_blocks(file)))
+    check_tree(file.name, resolve)
     return {name.lower(): value for name, value in resolve.items()}
 
 

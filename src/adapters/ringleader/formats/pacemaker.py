@@ -8,12 +8,15 @@ from xml.etree.ElementTree import Element, SubElement
 
 from ringleader.assignment import FileKind
 from ringleader.config import ConfigFile, Reason, Rules, find_secrets
+from ringleader.errors import time_limit
 from ringleader.node import USE_SHORT_TIMEOUTS
 from ringleader.settings import pick, seconds
+from ringleader.user_files import check_depth, line_at
 from ringleader.virtual_ip import INTERFACE, PREFIX_BITS, virtual_address
 
 SCHEMAS = Path("/usr/share/pacemaker")
 FENCE_AGENT = "fence_ringleader"
+PATTERN_TIMEOUT_S = 2
 ADDRESS_AGENTS = ("IPaddr", "IPaddr2", "IPv6addr", "aws-vpc-move-ip", "aliyun-vpc-move-ip")
 SERVICE_PROVIDER = "ringleader"  # its Dummy and Stateful also start and monitor our service
 # The monitors of these agents would not notice that a server process has died.
@@ -93,17 +96,31 @@ def _schema(file: ConfigFile, original: str) -> str:
     return newest
 
 
+def _parse(file: ConfigFile) -> Element:
+    if (position := file.text.find("<!ENTITY")) >= 0:
+        raise file.error("a CIB must not define XML entities", line_at(file.text, position))
+    if (position := file.text.find("<!ATTLIST")) >= 0:  # each element would get a copy
+        raise file.error("a CIB must not define default attributes", line_at(file.text, position))
+
+    text = file.text.lstrip()
+    try:
+        root = ElementTree.fromstring(text)
+    except ElementTree.ParseError as error:
+        line = line_at(file.text, len(file.text) - len(text)) + error.position[0] - 1
+        raise file.error(f"invalid XML: {str(error).rpartition(': line')[0]}", line) from None
+
+    level, depth = [root], 1
+    while level:
+        check_depth(file.name, depth)
+        level, depth = [child for element in level for child in element], depth + 1
+    return root
+
+
 class Cib:
     """A CIB without its status section. Call adapt() before text()."""
 
     def __init__(self, file: ConfigFile) -> None:
-        if "<!ENTITY" in file.text:
-            raise file.error("a CIB must not define XML entities")
-        try:
-            root = ElementTree.fromstring(file.text.lstrip().encode(errors="replace"))
-        except (ElementTree.ParseError, LookupError, ValueError) as error:
-            raise file.error(f"invalid XML: {error}") from None
-
+        root = _parse(file)
         configuration = next(root.iter("configuration"), None)
         if configuration is None or configuration.find("resources") is None:
             raise file.error("this is not a complete CIB; export one with `cibadmin -Q > cib.xml`")
@@ -114,6 +131,7 @@ class Cib:
         self._parents = {child: parent for parent in configuration.iter() for child in parent}
         self._node_attributes = set(pairs(configuration, "nodes/node/instance_attributes"))
         self._node_names: Mapping[str, str] = {}
+        self._templates = {item.get("id", ""): item for item in configuration.iter("template")}
         self.addresses: list[str] = []  # IDs of the address resources; the first is measured
         self.watchdog_s = seconds(self.properties().get("stonith-watchdog-timeout"))
 
@@ -196,18 +214,23 @@ class Cib:
 
     # ---- nodes and constraints ----
 
+    def _adapt_target_patterns(self) -> None:
+        for level in self._root.iterfind("fencing-topology/*[@target-pattern]"):
+            pattern = re.compile(level.attrib["target-pattern"])
+            targets = (node for name, node in self._node_names.items() if pattern.search(name))
+            level.set("target-pattern", f"^({'|'.join(targets)})$")
+
     def _adapt_nodes(self, ids: Mapping[str, str]) -> None:
         for name in self.nodes():
             self._file.mark_replaced(f"node {name}", Reason.PEERS)
-        for level in self._root.iterfind("fencing-topology/*[@target-pattern]"):
-            try:
-                pattern = re.compile(level.attrib["target-pattern"])
-            except re.error:
-                raise self._file.error(
-                    "a target-pattern is not a valid regular expression"
-                ) from None
-            targets = (node for name, node in self._node_names.items() if pattern.search(name))
-            level.set("target-pattern", f"^({'|'.join(targets)})$")
+        try:
+            with time_limit(PATTERN_TIMEOUT_S):
+                self._adapt_target_patterns()
+        except TimeoutError:
+            problem = f"its target-patterns take more than {PATTERN_TIMEOUT_S} s to match"
+            raise self._file.error(problem) from None
+        except (re.error, OverflowError, RecursionError):
+            raise self._file.error("a target-pattern is not a valid regular expression") from None
 
         for path, key in (
             ("nodes/node", "uname"),
@@ -251,8 +274,7 @@ class Cib:
 
     def _definition(self, resource: Element) -> Element:
         """Returns the element that names the resource's agent: its template, or itself."""
-        templates = {item.get("id", ""): item for item in self._root.iter("template")}
-        return templates.get(resource.get("template", "-"), resource)
+        return self._templates.get(resource.get("template", "-"), resource)
 
     def _adapt_resource(self, resource: Element) -> None:
         definition, meta = self._definition(resource), self._inherited(resource)
@@ -292,7 +314,9 @@ class Cib:
         """Adapts a fence device's parameters. A device that names no node can fence any node."""
         kept = {
             name: re.sub(
-                r"[\w.-]+(?=:)", lambda node: self._node_names.get(node[0], node[0]), value
+                r"(?<![\w.-])[\w.-]+(?=:)",
+                lambda node: self._node_names.get(node[0], node[0]),
+                value,
             )
             for name, value in original.items()
             if FENCE_PARAMETERS.fullmatch(name)

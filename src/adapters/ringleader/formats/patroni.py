@@ -2,14 +2,17 @@
 
 import re
 from collections.abc import Mapping, Sequence
+from copy import deepcopy
 from typing import Any
 
 from ringleader import UsageError
 from ringleader.assignment import Assignment, FileKind
-from ringleader.config import ConfigFile, Reason, Rules, has_host_name, specific_host, yaml
+from ringleader.config import ConfigFile, Reason, Rules, has_host_name, specific_host
 from ringleader.formats.postgres import filter_parameters, is_on
 from ringleader.peers import host_key, relocate
 from ringleader.settings import Tree, merge, pick
+from ringleader.user_files import check_tree
+from ringleader.yaml_files import load_yaml
 
 TIMEOUTS = {"ttl": 30, "loop_wait": 10, "retry_timeout": 10}  # Patroni's defaults
 
@@ -74,9 +77,6 @@ def as_flags(flags: Mapping[str, object]) -> list[object]:
 
 def _validate(file: ConfigFile, tree: Mapping[Any, Any], prefix: str = "") -> Tree:
     """Validates and normalizes the settings, and omits those without a value."""
-    if prefix.count(".") > 20:
-        raise file.error("the settings are nested too deeply")
-
     result = {}
     for key, value in tree.items():
         name = f"{prefix}{key}"
@@ -119,7 +119,7 @@ def _outline(file: ConfigFile) -> Tree:
     """Returns the settings, or only the top-level names if the YAML is invalid."""
     try:
         return file.yaml()
-    except (UsageError, RecursionError):
+    except UsageError:
         return dict.fromkeys(re.findall(r"^(\w+):", file.text, re.MULTILINE))
 
 
@@ -241,10 +241,17 @@ def read_etcd_nodes(config: Assignment) -> list[str] | None:
     return nodes.get(tuple(config.files(MEMBER_FILE)), [])
 
 
+def _as_patroni_reads(file: ConfigFile) -> Tree:
+    """Patroni uses PyYAML's own parser, which is slow, and rejects a tab between tokens."""
+    return file.yaml("SafeLoader") if re.search(r"(?m)^[^#\t\n]*\t", file.text) else file.yaml()
+
+
 def read_members(config: Assignment) -> dict[tuple[ConfigFile, ...], Tree]:
     """Returns the accepted local settings, keyed by a node's files. A node without a complete
     patroni.yml inherits the other nodes' cluster name and credentials."""
-    trees = {file: _validate(file, file.yaml()) for file in config.all_files(MEMBER_FILE)}
+    trees = {
+        file: _validate(file, _as_patroni_reads(file)) for file in config.all_files(MEMBER_FILE)
+    }
     for tree in trees.values():
         tree.get("bootstrap", {}).pop("dcs", None)
     _rename_upstreams(config, trees)
@@ -299,14 +306,15 @@ def read_overrides(overrides: Mapping[str, str]) -> tuple[Tree, Tree]:
     tree: Tree = {}
     for name, text in overrides.items():
         try:
-            value = yaml.safe_load(text)
-        except (yaml.YAMLError, ValueError):
+            value = deepcopy(load_yaml(name, text))
+        except UsageError:
             value = text
         # Parameter names may contain dots.
         for key in reversed(name.split(".", 2 if ".parameters." in name else -1)):
             value = {key: value}
         tree = merge(tree, value)
 
+    check_tree("invalid option", tree)
     tree = _validate(ConfigFile("invalid option", ""), tree)
     local = {key: tree[key] for key in tree if key in ("postgresql", "tags", "watchdog", "log")}
     dynamic = {key: tree[key] for key in tree if key == "postgresql" or _DYNAMIC.fullmatch(key)}

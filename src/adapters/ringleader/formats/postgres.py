@@ -1,5 +1,6 @@
 """Parses postgresql.conf and pg_hba.conf, and locates the PostgreSQL installation."""
 
+import os
 import re
 import shutil
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -37,7 +38,8 @@ RULES = Rules(
 )
 
 _QUOTED = r"'((?:[^'\\]|''|\\.)*)'"
-_SETTING = re.compile(rf"([\w.]+)(?:\s*=\s*|\s+)(?:{_QUOTED}\s*|([^#']*))(?:#.*)?")
+_SETTING = re.compile(rf"([\w.]+)(?:\s*=\s*|\s+)(?!\s)(?:{_QUOTED}\s*|([^#']*))(?:#.*)?")
+_LEADING_NAME = re.compile(r"[\w.]{1,200}(?=\s*=)|(\w{1,99}_\w{1,99}|include)(?=\s|$)")
 _AUTO_FILE = "postgresql.auto.conf"
 # Names and prefixes of the settings of PostgreSQL and its common extensions.
 _KNOWN_NAME = re.compile(
@@ -147,7 +149,8 @@ def is_installed(library: str) -> bool:
     server = attempt(program, "postgres")
     directories = "lib", "lib/postgresql", "lib64/pgsql"
     return not server or any(
-        (server.parent.parent / directory / f"{library}.so").exists() for directory in directories
+        os.path.exists(server.parent.parent / directory / f"{library}.so")
+        for directory in directories
     )
 
 
@@ -213,7 +216,7 @@ def names_in(file: ConfigFile) -> list[str]:
     if any(re.fullmatch(r"\[.+]", line) for line in lines):
         return []
 
-    matches = (re.match(r"[\w.]+(?=\s*=)|(\w+_\w+|include)(?=\s|$)", line) for line in lines)
+    matches = map(_LEADING_NAME.match, lines)
     return [match[0].lower() if match and not match[0].isupper() else "" for match in matches]
 
 

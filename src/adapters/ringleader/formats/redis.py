@@ -3,6 +3,8 @@
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from functools import cache, cached_property
+from itertools import islice
 
 from ringleader.assignment import FileKind, Include, Member
 from ringleader.config import ConfigFile, Reason, Rules, specific_host
@@ -26,7 +28,7 @@ RULES = Rules(
 )
 
 # A token as the server parses it: a quote may open anywhere, and its end closes the token.
-_WORD = re.compile(r"""(?=\S)([^\s"']*)(?:"((?:[^"\\]|\\.)*)"|'((?:\\'|[^'])*)'|(\S*))""")
+_WORD = re.compile(r"""(?=\S)([^\s"']*)(?:"((?:[^"\\]|\\.)*)"|'((?:\\'|[^'])*)'|(["'].*|))""")
 _ESCAPES = {"n": "\n", "r": "\r", "t": "\t", "b": "\b", "a": "\a"}
 _REPLICAOF = ("replicaof", "slaveof")
 # The directives that name a host, by their current names, and the index of that argument.
@@ -64,7 +66,7 @@ class Directive:
     name: str  # lowercase; two words for Sentinel, as in "sentinel monitor"
     text: str  # the arguments as written
 
-    @property
+    @cached_property
     def words(self) -> list[str]:
         return [_unquote(word) for word in _WORD.finditer(self.text)] or [""]
 
@@ -81,9 +83,10 @@ def value_of(lines: Sequence[Directive], *names: str) -> str:
     return next((line.words[-1] for line in reversed(lines) if line.name in names), "")
 
 
+@cache
 def _directive(line: str) -> Directive:
-    words = list(_WORD.finditer(line))
-    words = words[:2] if _unquote(words[0]).lower() == "sentinel" else words[:1]
+    words = list(islice(_WORD.finditer(line), 2))
+    words = words if _unquote(words[0]).lower() == "sentinel" else words[:1]
     return Directive(" ".join(map(_unquote, words)).lower(), line[words[-1].end() :].strip())
 
 

@@ -7,6 +7,7 @@ from ringleader.assignment import FileKind
 from ringleader.config import ConfigFile, Reason, Rules, literal_name, specific_host
 from ringleader.formats.blocks import Bare, Block, has_settings, parse_blocks
 from ringleader.settings import Tree, flatten, merge, parse_value, seconds
+from ringleader.user_files import check_tree
 
 RULES = Rules(
     replaced={
@@ -69,6 +70,7 @@ def _is_on(value: object) -> bool:
 
 def _parse(file: ConfigFile) -> Tree:
     tree: Tree = as_tree(parse_blocks(file))
+    check_tree(file.name, tree)
     if "backend" in tree:  # the old name of `storage`
         tree["storage"] = tree.pop("backend")
     if tree.keys() & {"ha_storage", "ha_backend"}:

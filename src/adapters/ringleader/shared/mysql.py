@@ -32,6 +32,7 @@ from ringleader.proxy import Proxy, http_check, port_of
 from ringleader.server import raise_config_error
 from ringleader.settings import pick
 from ringleader.shared.health_check import CHECK_PORT
+from ringleader.user_files import read_text
 
 pymysql = Library("pymysql", errors=("Error",), title="PyMySQL")
 
@@ -251,10 +252,7 @@ class MysqlBase(System):
         self.init_script()
 
     def init_script(self) -> str:
-        try:
-            return Path(self.init).read_text("utf-8", "surrogateescape") if self.init else ""
-        except OSError as error:
-            raise UsageError(f"invalid option init={self.init}: {error.strerror}") from None
+        return read_text(self.init, f"init={self.init}") if self.init else ""
 
     def user_settings(self) -> list[Setting]:
         """Returns the user's settings, from the files and the command line."""

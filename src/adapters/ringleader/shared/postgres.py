@@ -36,6 +36,7 @@ from ringleader.process import run_program, unprivileged_prefix
 from ringleader.proxy import port_of, proxies
 from ringleader.server import Server, raise_config_error
 from ringleader.settings import pick
+from ringleader.user_files import read_text
 
 PORT = 5432
 DATA = NODE_DIR / "data"
@@ -253,6 +254,10 @@ class PostgresBase(System):
                 f"PostgreSQL {after} can neither open the data of {before} nor stream its WAL: a "
                 "major upgrade needs pg_upgrade or logical replication, not a rolling restart"
             )
+
+    def check_options(self) -> None:
+        if self.init:  # psql reads it again, along with the files that it includes
+            read_text(self.init, f"init={self.init}")
 
     def _url(self, hosts: str) -> str:
         password = self.password and f":{quote(self.password, safe='')}"

@@ -23,7 +23,6 @@ from ringleader import (
     action,
 )
 from ringleader.addresses import find_fixed
-from ringleader.config import yaml
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.etcd import (
     ELECTION_SETTINGS,
@@ -81,6 +80,7 @@ from ringleader.shared.etcd import (
     wait_for_turn,
 )
 from ringleader.shared.http import http_request
+from ringleader.yaml_files import yaml
 
 etcd3 = Library(
     "etcd3", errors=("exceptions.Etcd3Exception", "watch.grpc.RpcError"), title="python-etcd3"

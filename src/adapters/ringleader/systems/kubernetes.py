@@ -11,7 +11,6 @@ from pathlib import Path
 from typing import Any
 
 from ringleader import Advice, Client, Cost, Failed, Library, Refused, Role, System, UsageError
-from ringleader.config import yaml
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.kubernetes import (
     CONFIGURATION_FILE,
@@ -40,6 +39,7 @@ from ringleader.server import Server
 from ringleader.settings import Tree, merge, seconds
 from ringleader.shared.etcd import as_flags
 from ringleader.shared.http import http_request
+from ringleader.yaml_files import yaml
 
 kubernetes = Library(
     "kubernetes",

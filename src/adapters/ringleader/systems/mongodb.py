@@ -9,7 +9,6 @@ from typing import Any
 from urllib.parse import quote, urlencode
 
 from ringleader import Advice, Client, Cost, Failed, Library, Role, System, UsageError, action
-from ringleader.config import yaml
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.mongodb import MONGOD_FILE, filter_settings, flatten
 from ringleader.membership import (
@@ -39,6 +38,7 @@ from ringleader.node import (
 from ringleader.process import Process, run_program
 from ringleader.server import Server
 from ringleader.settings import Tree, merge, parse_value, pick, seconds, with_prefix
+from ringleader.yaml_files import yaml
 
 pymongo = Library("pymongo", errors=("errors.PyMongoError",), title="PyMongo")
 

@@ -14,7 +14,7 @@ from typing import Any
 
 from ringleader import Cost, Failed, Library, Option, Refused, Role, UsageError, action
 from ringleader.addresses import find_fixed, own_host
-from ringleader.config import ConfigFile, yaml
+from ringleader.config import ConfigFile
 from ringleader.errors import wait_until
 from ringleader.formats.patroni import (
     DYNAMIC_FILE,
@@ -85,6 +85,7 @@ from ringleader.shared.postgres import (
     psql_command,
     remove_stale_lock,
 )
+from ringleader.yaml_files import yaml
 
 API_PORT = 8008
 WATCHDOG_DEVICE = RUN_DIR / "watchdog"
@@ -412,6 +413,7 @@ class Patroni(PostgresCluster):
     # ---- starting ----
 
     def check_options(self) -> None:
+        super().check_options()
         if self.spare and KIND != "member":
             raise UsageError("invalid option spare=yes: only a member can have it")
 

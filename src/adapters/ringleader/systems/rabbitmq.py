@@ -4,11 +4,10 @@ import contextlib
 import gc
 import os
 import shutil
-import signal
 import socket
 import time
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any, NoReturn
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
 from urllib.parse import quote
 
 from ringleader import (
@@ -24,7 +23,7 @@ from ringleader import (
     action,
 )
 from ringleader.addresses import find_fixed
-from ringleader.errors import error_message, failures, wait_until
+from ringleader.errors import error_message, failures, time_limit, wait_until
 from ringleader.formats.rabbitmq import RABBITMQ_FILE, filter_settings, seeds_of
 from ringleader.membership import (
     activate_spare,
@@ -128,25 +127,6 @@ def queue_is_empty() -> bool:
     """On a proxy, queries the members, since a proxy runs no Erlang."""
     hosts = MEMBERS_LOCAL_FIRST if KIND == "proxy" else [NODE]
     return any(evaluate(NAMES + MESSAGES, host=host) == ["0"] for host in hosts)
-
-
-class AlarmTimeout(BaseException):
-    """Interrupts pika, which has no response timeout."""
-
-
-@contextlib.contextmanager
-def time_limit(timeout_s: float) -> Iterator[None]:
-    def interrupt(*_: object) -> NoReturn:
-        raise AlarmTimeout
-
-    signal.signal(signal.SIGALRM, interrupt)
-    signal.setitimer(signal.ITIMER_REAL, timeout_s)
-    try:
-        yield
-    except AlarmTimeout:
-        raise TimeoutError from None
-    finally:
-        signal.setitimer(signal.ITIMER_REAL, 0)
 
 
 class RabbitMQ(System):

@@ -112,7 +112,7 @@ def with_first_master(files: Sequence[ConfigFile]) -> list[Directive]:
 
     def is_retained(line: Directive) -> bool:
         is_of_other = line.name.startswith("sentinel ") and line.words[0] in others
-        return line not in monitors and not is_of_other
+        return line.name != "sentinel monitor" and not is_of_other
 
     last = next(line for line in reversed(monitors) if line.words[0] not in others)
     owner = next(item for item in reversed(files) if last in filter_directives(item))

@@ -24,6 +24,9 @@
 
 enum { CONFIG_BYTES_MAX = 1 << 20 };
 
+/* For a NUL byte, as in UTF-16.  A built-in adapter rejects other encodings in the same words. */
+static const char NOT_TEXT[] = "this is not UTF-8 text; save the file as UTF-8";
+
 /* Reads a file into the zeroed buffer text[0, CONFIG_BYTES_MAX].  Returns an error message, or
  * NULL. */
 static const char *read_text(const char *path, char *text) {
@@ -47,7 +50,7 @@ static const char *read_text(const char *path, char *text) {
         return strerror(error);
     if (length > CONFIG_BYTES_MAX)
         return "a configuration file must not exceed 1 MiB";
-    return strlen(text) < length ? "this is not a UTF-8 text file" : NULL;
+    return strlen(text) < length ? NOT_TEXT : NULL;
 }
 
 /* Sets *out to the file's contents, cached at the first call. */
@@ -62,8 +65,14 @@ static enum err read_once(const char *path, const char **out, struct err_info *i
     const char *problem = read_text(path, text);
     if (problem == NULL)
         *out = text_cache_append(key, text, strlen(text) + 1);
+
+    int line = 1;
+    for (const char *at = text; problem == NOT_TEXT && *at != '\0'; at++)
+        line += *at == '\n';
     free(text);
 
+    if (problem == NOT_TEXT)
+        return err_describe(info, ERR_USAGE, "%s:%d: %s", text_excerpt(path, 200), line, problem);
     if (problem != NULL)
         return err_describe(info, ERR_USAGE, "--config %s: %s", text_excerpt(path, 200), problem);
     return ERR_NONE;
