@@ -15,6 +15,8 @@ enum { JSON_DEPTH_MAX = 32 };
 /* Returns true if text[0..length) is exactly one JSON object (RFC 8259, UTF-8).  Otherwise sets
  * *error_offset to the first invalid byte, or to `length` if the text ends too early. */
 bool json_validate(const char *text, size_t length, size_t *error_offset);
+/* Returns true if json_validate() failed at `error_offset` because of JSON_DEPTH_MAX. */
+bool json_is_too_deep(const char *text, size_t length, size_t error_offset);
 
 bool json_is_object(const char *string);
 

@@ -174,6 +174,16 @@ bool json_validate(const char *text, size_t length, size_t *error_offset) {
     return is_valid && scan.pos == scan.end;
 }
 
+bool json_is_too_deep(const char *text, size_t length, size_t error_offset) {
+    struct scan scan = { text, text + length };
+    skip_blanks(&scan);
+    if (scan.pos == scan.end || *scan.pos != '{')
+        return false;
+
+    (void)check_value(&scan, JSON_DEPTH_MAX + 1);
+    return scan.pos > text + error_offset;
+}
+
 bool json_is_object(const char *string) {
     size_t error_offset;
     return json_validate(string, strlen(string), &error_offset);

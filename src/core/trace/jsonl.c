@@ -942,6 +942,9 @@ enum err jsonl_read_line(const char *line, size_t length, const struct trace_hea
 
     if (!json_validate(line, length, &error_offset)) {
         *column = (int)error_offset + 1;
+        if (json_is_too_deep(line, length, error_offset))
+            return err_describe(info, ERR_TRACE, "this is nested more than %d levels deep",
+                                JSON_DEPTH_MAX);
         return err_describe(info, ERR_TRACE, "%sexpected one JSON object per line",
                             error_offset == length ? "the record is truncated; " : "");
     }

@@ -413,6 +413,8 @@ static void describe_invalid_json(const char *line, size_t length, size_t at_byt
             all.data);
     } else if (at_byte >= length) {
         text_appendf(error, "is truncated: `%s`", all.data);
+    } else if (json_is_too_deep(line, length, at_byte)) {
+        text_appendf(error, "is nested more than %d levels deep", JSON_DEPTH_MAX);
     } else if (text_char_length(line + at_byte, length - at_byte) == 0) {
         text_appendf(error, "has invalid UTF-8 at `%s`", rest.data);
     } else if (line[at_byte] == '\'') {
