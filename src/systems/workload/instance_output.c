@@ -170,7 +170,12 @@ static void on_line(struct instance_output *self, const char *bytes, size_t leng
     append_plain(bytes, length, &line);
     (void)!writev(self->log_fd, (struct iovec[]){ { line.data, line.length }, { &end, 1 } }, 2);
 
+    const bool had_given_up = patterns_have_given_up(self->patterns);
     const bool matches = patterns_match(self->patterns, line.data, &match);
+    if (!had_given_up && patterns_have_given_up(self->patterns))
+        sandbox_io_report("warning ", text_temp("printed a line on which a pattern needs more than "
+                                                "%d steps; such lines do not match",
+                                                MATCH_STEPS_MAX));
     redact_in_place(line.data, line.length);
     if (matches) {
         text_copy(match.line.text, sizeof match.line.text, line.data);

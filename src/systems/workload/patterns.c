@@ -16,10 +16,8 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/system_setup.h"
 
-/* A line on which a pattern backtracks more often than this does not match. */
-enum { MATCH_STEPS_MAX = 200000 };
-
 struct patterns {
+    bool has_given_up;
     int count;
     struct pattern {
         enum work_kind kind;
@@ -138,6 +136,7 @@ bool patterns_match(struct patterns *self, const char *line, struct pattern_matc
                                        pattern->match, self->limits);
         if (status == PCRE2_ERROR_NOMEMORY)
             out_of_memory();
+        self->has_given_up |= status < 0 && status != PCRE2_ERROR_NOMATCH;
         if (status <= 0)
             continue;
 
@@ -154,6 +153,10 @@ bool patterns_match(struct patterns *self, const char *line, struct pattern_matc
     copy_group(found->match, "job", out->line.job, sizeof out->line.job);
     copy_group(found->match, "token", out->line.token, sizeof out->line.token);
     return true;
+}
+
+bool patterns_have_given_up(const struct patterns *self) {
+    return self->has_given_up;
 }
 
 /* ---- checking ---- */

@@ -16,6 +16,8 @@
 #include "systems/subject/trace/system_setup.h"
 
 enum { PATTERN_KINDS = WORK_ENDS + 1, PATTERN_LINE_BYTES = PROGRAM_LINE_BYTES + 2 };
+/* A line on which a pattern backtracks more often than this does not match. */
+enum { MATCH_STEPS_MAX = 200000 };
 
 struct patterns;
 
@@ -41,6 +43,8 @@ void patterns_close(struct patterns *self);
 /* Returns true if a pattern matches `line`, which must fit into PATTERN_LINE_BYTES, and sets all of
  * *out except the line's text.  --ends takes precedence over the other patterns. */
 bool patterns_match(struct patterns *self, const char *line, struct pattern_match *out);
+/* Returns true if a pattern has exceeded MATCH_STEPS_MAX on any line so far. */
+bool patterns_have_given_up(const struct patterns *self);
 
 /* Returns a static string such as "--works". */
 const char *patterns_option_name(enum work_kind kind);

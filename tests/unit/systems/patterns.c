@@ -44,6 +44,20 @@ TEST(a_line_counts_for_each_works_pattern_that_it_matches) {
     patterns_close(patterns);
 }
 
+TEST(a_line_that_exceeds_the_match_limit_is_noticed) {
+    const char *const sources[PATTERN_KINDS] = { "^(0+)+$" };
+    struct patterns *patterns;
+    struct pattern_match match;
+    struct err_info info;
+    assert_int_equal(patterns_open(sources, &patterns, &info), ERR_NONE);
+
+    assert_false(patterns_match(patterns, "001", &match));
+    assert_false(patterns_have_given_up(patterns));
+    assert_false(patterns_match(patterns, text_temp("%060d", 1), &match));
+    assert_true(patterns_have_given_up(patterns));
+    patterns_close(patterns);
+}
+
 TEST(long_values_that_differ_only_at_their_end_stay_different) {
     const char *const sources[PATTERN_KINDS] = { "no (?<job>x)|(?<lock>(?<job>.+))" };
     struct patterns *patterns;
