@@ -155,7 +155,7 @@ static enum err parse_advice(const struct block_line *self) {
     text_append_char(&both, ' ');
     text_append(&both, self->value);
     if (both.length > SENTENCE_BYTES_MAX)
-        return reject(self, "the advice is too long");
+        return reject(self, text_temp("the advice is longer than %d bytes", SENTENCE_BYTES_MAX));
 
     self->cause->advice = pool_copy(&self->file->pool, slice_of(both.data));
     return ERR_NONE;
@@ -261,7 +261,7 @@ enum err cause_rules_parse_line(struct rule_file *file, struct slice line, int l
     if (self.value[0] == '\0')
         return reject(&self, "expected a value after this keyword");
     if (strlen(self.value) > SENTENCE_BYTES_MAX)
-        return reject(&self, "this text is too long");
+        return reject(&self, text_temp("this text is longer than %d bytes", SENTENCE_BYTES_MAX));
     if (keyword == NULL)
         return begin_block(&self, find_kind(word));
     if (self.cause != NULL)

@@ -22,7 +22,8 @@ static enum err add_rules_file(struct log_reader *reader, const char *path, stru
         const char *line;
         err = lines_next(&lines, &line, &bytes, info);
         if (err == ERR_NONE && bytes > RULES_BYTES_MAX - length)
-            err = err_describe(info, ERR_USAGE, "%s is too large for a rule file", lines.path);
+            err = err_describe(info, ERR_USAGE, "%s: a rule file must not exceed %d KiB",
+                               lines.path, RULES_BYTES_MAX >> 10);
         if (err == ERR_NONE && bytes > 0)
             memcpy(text + length, line, bytes);
     }

@@ -266,7 +266,7 @@ static enum err read_line(struct rule_file *self, struct slice line, int number,
 
     struct log_rule rule = { .system = &self->system, .line_no = number };
     if (self->rules.count == RULES_MAX) {
-        (void)reader_fail_with(tokens, "too many rules");
+        (void)reader_failf(tokens, "too many rules: a file holds at most %d", RULES_MAX);
         return ERR_USAGE;
     }
 

@@ -105,7 +105,8 @@ static enum err add_set(struct matcher *self, struct rule_file *file, struct err
     const size_t used = strlen(self->writer_keys);
     if (used + strlen(file->system.writer_keys) >= sizeof self->writer_keys)
         return err_describe(info, ERR_USAGE,
-                            "too many keys in the `= writer in` settings of the rule files");
+                            "the `= writer in` settings of the rule files exceed %zu bytes",
+                            sizeof self->writer_keys - 1);
 
     for (size_t i = 0; i < self->sets.count; i++) {
         struct matcher_rules *earlier = &self->sets.data[i];
