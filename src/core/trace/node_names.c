@@ -86,7 +86,7 @@ const char *node_names_validate(const char *names) {
         return "expected the name of the first node, such as n0 or node1, or a comma-separated "
                "list of all names";
     if (listed > NODES_MAX)
-        return "more names than the maximum number of nodes";
+        return "more names than the 10 nodes that can run";
 
     for (uint8_t i = 0; i == 0 || i < listed; i++) {
         if (!is_host_name(node_names_at(names, i).data))

@@ -199,7 +199,8 @@ int expected_update_file(const struct expected_file *file, bool may_write,
     struct err_info info;
     enum err err = ERR_NONE;
     if (self->content.truncated)
-        err = output_error(file->path, ERR_WRITE, "it would be too large", &info);
+        err = output_error(file->path, ERR_WRITE,
+                           text_temp("it would exceed %d KiB", EXPECTED_FILE_BYTES >> 10), &info);
     else if (self->changes.length > 0 && may_write)
         err = output_replace(file->path, &self->content, &info);
 

@@ -128,8 +128,9 @@ void host_report_response_error(struct host *self, uint8_t node, enum response_s
                                    RESPONSE_BYTES_MAX >> 20);
     } else if (status == RESPONSE_TOO_LONG) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
-                                   " responded to \"%s\" with %d lines but no \"state\"",
-                                   program->request_type, PROGRAM_LINES_MAX);
+                                   " responded to \"%s\" with %d lines or %d MB but no \"state\"",
+                                   program->request_type, PROGRAM_LINES_MAX,
+                                   RESPONSE_BYTES_MAX >> 20);
     } else if (status == RESPONSE_STDIN_UNREAD) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
                                    " has not read its stdin for %d s", seconds);

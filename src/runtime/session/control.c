@@ -216,7 +216,8 @@ static void accept_caller(struct control *self) {
         return;
     }
 
-    reply(self, &accepted, 0, EXIT_ENVIRONMENT, "too many calls are in progress");
+    reply(self, &accepted, 0, EXIT_ENVIRONMENT,
+          text_temp("too many calls are in progress: at most %d", CALLERS_MAX));
     sys_close(&accepted.fd);
 }
 

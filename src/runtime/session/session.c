@@ -189,7 +189,8 @@ static bool advance_runner(struct session *self, struct runner *runner, int64_t 
     if (action.kind == RUNNER_BACKGROUND) {
         struct text text = text_init(action.text, sizeof action.text);
         statement_print(&action.background->statement, &text);
-        text_append(&text, " (too many expectations are pending)");
+        text_appendf(&text, " (%d other expectations are pending, the maximum)",
+                     SESSION_EXPECTS_MAX);
         action.line = action.background->line;
         action.is_met = action.is_unexecutable = false;
         action.interval = (struct condition_interval){};
@@ -452,7 +453,8 @@ bool session_start_expectation(struct session *self, const struct statement *sta
     struct runner *expect = open_expect(self, &(struct scenario_line){ .statement = *statement });
     if (expect == NULL)
         return err_describe(info, false,
-                            "too many expectations are pending: wait for one to finish");
+                            "too many expectations are pending (%d): wait for one to finish",
+                            SESSION_EXPECTS_MAX);
 
     /* An interactive expectation is not part of the scenario.  It covers the whole run: outages
      * count from time 0, including the longest so far.  Then register its expected violations and

@@ -62,7 +62,8 @@ void requests_poll(struct requests *self, int64_t now_us) {
             sandbox_io_report("failed ", text_temp("timed out after %d s", REQUEST_TIMEOUT_S));
             end(request);
         } else if (output_bytes(request) > OUTPUT_MAX_BYTES) {
-            sandbox_io_report("failed ", "too much output");
+            sandbox_io_report("failed ",
+                              text_temp("printed more than %d MiB", OUTPUT_MAX_BYTES >> 20));
             end(request);
         }
     }

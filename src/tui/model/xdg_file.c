@@ -32,7 +32,7 @@ const char *xdg_file_read(struct xdg_file *self) {
     if (!S_ISREG(status.st_mode))
         return "not a regular file";
     if (status.st_size > XDG_FILE_BYTES_MAX)
-        return "file too large";
+        return "the file is larger than 64 KiB";
 
     const int fd = open(self->path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
     const ssize_t count = fd >= 0 ? read(fd, self->bytes, sizeof self->bytes) : -1;

@@ -35,7 +35,10 @@ static enum err read_names(const struct adapter_file *file, const char *key, cha
 
         text_appendf(&out, "%s%s", count > 0 ? " " : "", name);
         if (count == ACTIONS_MAX || out.truncated)
-            return adapter_file_reject(file, key, "too many names", info);
+            return adapter_file_reject(file, key,
+                                       text_temp("too many names: at most %d, in %d bytes",
+                                                 ACTIONS_MAX, ACTION_LIST_BYTES - 1),
+                                       info);
     }
 
     return ERR_NONE;

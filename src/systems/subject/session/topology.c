@@ -48,7 +48,8 @@ static enum err read_kinds(const struct adapter_file *file, bool supported[KIND_
     }
 
     if (defaults.truncated)
-        return adapter_file_reject(file, "kinds", "too many assignments", info);
+        return adapter_file_reject(
+            file, "kinds", text_temp("the assignments exceed %d bytes", PROGRAM_BYTES - 1), info);
     if (is_valid &&
         (defaults.length == 0 || settings_set(declared, SETTING_KINDS, defaults.data, &error)))
         return ERR_NONE;

@@ -145,7 +145,9 @@ static void *start_exec(uint8_t node, const char *command, struct err_info *info
     text_append_posix_quoted(&line, command);
 
     if (line.truncated)
-        return err_describe(info, NULL, "the command is too long");
+        return err_describe(info, NULL,
+                            "the command is too long: at most %d bytes, with its wrapper",
+                            PROGRAM_COMMAND_BYTES - 1);
 
     struct process *process = xcalloc(1, sizeof *process);
     if (programs_open(info) == ERR_NONE &&
