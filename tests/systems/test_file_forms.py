@@ -121,7 +121,7 @@ def test_an_init_file_must_be_utf8(system, tmp_path):
     path = tmp_path / "Bob's schema.sql"
     path.write_bytes(b"select 1;\n-- M\xfcller\n")
     with pytest.raises(UsageError, match="schema.sql:2: this is not UTF-8"):
-        configured(system, f"init={path}").check_options()
+        configured(system, f"init={path}")
 
 
 def test_an_init_file_reaches_the_server_without_its_bom(tmp_path):

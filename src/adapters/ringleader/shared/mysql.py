@@ -185,6 +185,8 @@ class MysqlBase(System):
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
+        if not NODE:  # a check before the start
+            self.init_script()
         self.kind = kind = self.config_kinds[0]
         self.program = self.program_names[0]
         self.has_file = bool(self.config.files(kind))

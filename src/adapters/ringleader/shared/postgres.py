@@ -231,6 +231,8 @@ class PostgresBase(System):
         super().__init__(words)
         if self.init and not os.path.isfile(self.init):
             raise UsageError(f"invalid option init={self.init}: there is no such file")
+        if self.init and not NODE:  # a check before the start; psql reads it, and what it includes
+            read_text(self.init, f"init={self.init}")
         self.init_flags = [f"--file={os.path.abspath(self.init)}"] if self.init else []
         # Small segments start faster, but change how far a standby may lag.
         self.wal_segment_mb = 16 if self.config_files else 1
@@ -254,10 +256,6 @@ class PostgresBase(System):
                 f"PostgreSQL {after} can neither open the data of {before} nor stream its WAL: a "
                 "major upgrade needs pg_upgrade or logical replication, not a rolling restart"
             )
-
-    def check_options(self) -> None:
-        if self.init:  # psql reads it again, along with the files that it includes
-            read_text(self.init, f"init={self.init}")
 
     def _url(self, hosts: str) -> str:
         password = self.password and f":{quote(self.password, safe='')}"

@@ -413,7 +413,6 @@ class Patroni(PostgresCluster):
     # ---- starting ----
 
     def check_options(self) -> None:
-        super().check_options()
         if self.spare and KIND != "member":
             raise UsageError("invalid option spare=yes: only a member can have it")
 

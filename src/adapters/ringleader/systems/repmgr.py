@@ -307,7 +307,6 @@ class Repmgr(PostgresCluster):
     # ---- starting ----
 
     def check_options(self) -> None:
-        super().check_options()
         if not is_on(self.parameters.get("hot_standby", "on")):
             raise UsageError("repmgr needs hot_standby = on, to query its standbys")
         if bool(find_selected("repmgr")) != bool(find_selected("repmgrd")):
