@@ -116,12 +116,11 @@ def test_another_encoding_is_named_with_its_file_and_line(kind):
         assert re.match(rf"{name}:{line}: this is not UTF-8", refusal(system, saved))
 
 
-@pytest.mark.parametrize("system", ["postgres", "patroni", "mariadb", "galera", "mysql"])
-def test_an_init_file_must_be_utf8(system, tmp_path):
+@pytest.mark.parametrize("system", ["postgres", "mariadb"])
+def test_an_init_file_is_the_servers_to_read_since_a_dump_may_have_blobs(system, tmp_path):
     path = tmp_path / "Bob's schema.sql"
-    path.write_bytes(b"select 1;\n-- M\xfcller\n")
-    with pytest.raises(UsageError, match="schema.sql:2: this is not UTF-8"):
-        configured(system, f"init={path}")
+    path.write_bytes(b"insert into files values ('\xff\xd8');\n")
+    assert configured(system, f"init={path}").init == str(path)
 
 
 def test_an_init_file_reaches_the_server_without_its_bom(tmp_path):

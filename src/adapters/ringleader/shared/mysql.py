@@ -32,7 +32,6 @@ from ringleader.proxy import Proxy, http_check, port_of
 from ringleader.server import raise_config_error
 from ringleader.settings import pick
 from ringleader.shared.health_check import CHECK_PORT
-from ringleader.user_files import read_text
 
 pymysql = Library("pymysql", errors=("Error",), title="PyMySQL")
 
@@ -185,8 +184,6 @@ class MysqlBase(System):
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
-        if not NODE:  # a check before the start
-            self.init_script()
         self.kind = kind = self.config_kinds[0]
         self.program = self.program_names[0]
         self.has_file = bool(self.config.files(kind))
@@ -254,7 +251,10 @@ class MysqlBase(System):
         self.init_script()
 
     def init_script(self) -> str:
-        return read_text(self.init, f"init={self.init}") if self.init else ""
+        try:
+            return Path(self.init).read_text("utf-8-sig", "surrogateescape") if self.init else ""
+        except OSError as error:
+            raise UsageError(f"invalid option init={self.init}: {error.strerror}") from None
 
     def user_settings(self) -> list[Setting]:
         """Returns the user's settings, from the files and the command line."""

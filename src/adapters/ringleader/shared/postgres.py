@@ -36,7 +36,6 @@ from ringleader.process import run_program, unprivileged_prefix
 from ringleader.proxy import port_of, proxies
 from ringleader.server import Server, raise_config_error
 from ringleader.settings import pick
-from ringleader.user_files import read_text
 
 PORT = 5432
 DATA = NODE_DIR / "data"
@@ -231,8 +230,6 @@ class PostgresBase(System):
         super().__init__(words)
         if self.init and not os.path.isfile(self.init):
             raise UsageError(f"invalid option init={self.init}: there is no such file")
-        if self.init and not NODE:  # a check before the start; psql reads it, and what it includes
-            read_text(self.init, f"init={self.init}")
         self.init_flags = [f"--file={os.path.abspath(self.init)}"] if self.init else []
         # Small segments start faster, but change how far a standby may lag.
         self.wal_segment_mb = 16 if self.config_files else 1

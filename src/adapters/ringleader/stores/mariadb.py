@@ -94,13 +94,12 @@ class Mariadb(MysqlBase):
         """Runs the init file, and returns a dump of the result. The server runs without networking,
         and with the grant tables that GRANT needs."""
         command = [*self.command(self.layout(), data), *AS_ROOT, "--skip-networking"]
-        script = self.init_script()
-        with subprocess.Popen(command) as server:
+        with subprocess.Popen(command) as server, open(self.init, "rb") as script:
             wait_until(
                 lambda: server.poll() is not None or run_program("mariadb-admin", *LOGIN, "ping")
             )
             try:
-                run_program("mariadb", *LOGIN, DATABASE, input=script, encoding="utf-8")
+                run_program("mariadb", *LOGIN, DATABASE, stdin=script)
                 return run_program("mariadb-dump", *LOGIN, "--routines", "--hex-blob", DATABASE)
             except Failed as error:
                 raise UsageError(f"{self.init}: {error}") from None
