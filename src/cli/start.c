@@ -71,11 +71,7 @@ int start_run_command(int argc, char **argv) {
     sigaction(SIGXFSZ, &ignore, NULL);
 
     if (!known_secrets_add_environment() || !known_secrets_add_arguments(argv + 1))
-        return diagnostics_report(
-            err_describe(&info, ERR_USAGE,
-                         "too many passwords and keys to redact, in the environment and the "
-                         "arguments; unset those that the run does not need"),
-            &info);
+        return diagnostics_report(err_describe(&info, ERR_USAGE, KNOWN_SECRETS_EXCEEDED), &info);
 
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE) {

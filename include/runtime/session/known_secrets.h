@@ -2,7 +2,10 @@
  * false if there are too many.  Only one thread may call them. */
 #pragma once
 
-enum { KNOWN_SECRETS_LIST_BYTES = 32768 };
+enum { KNOWN_SECRETS_LIST_BYTES = 32768, KNOWN_SECRETS_POOL_BYTES = 256 << 10 };
+#define KNOWN_SECRETS_EXCEEDED                                                                     \
+    "too many passwords and keys to hide: at most 32 KiB in --config and the arguments, and 256 "  \
+    "KiB or 4,096 lines with those of the environment"
 
 /* Adds a value, such as a password from a configuration file, with its usual encodings. */
 bool known_secrets_add(const char *value);

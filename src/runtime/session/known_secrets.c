@@ -29,7 +29,7 @@ enum {
 static char list[KNOWN_SECRETS_LIST_BYTES];
 
 /* The filter borrows its values. */
-static char pool[256 << 10];
+static char pool[KNOWN_SECRETS_POOL_BYTES];
 static size_t pool_bytes;
 
 static size_t length_of(struct byte_range text) {

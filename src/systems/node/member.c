@@ -1020,7 +1020,7 @@ void member_main(void) {
 
     if (!known_secrets_add(pop_variable(MEMBER_SECRETS_VARIABLE)) ||
         !known_secrets_add_environment())
-        sandbox_io_fail("", "too many passwords and keys to redact");
+        sandbox_io_fail("", KNOWN_SECRETS_EXCEEDED);
 
     /* The verbs' commands come in variables, which the verbs are not to inherit. */
     for (int i = 0; i < MEMBER_VERB_COUNT; i++) {

@@ -509,7 +509,7 @@ static enum err register_secrets(const struct adapter_file *file, struct err_inf
     const char *at = file->metadata;
     for (const char *secret; (secret = adapter_file_next_value(&at, "secret")) != NULL;) {
         if (!known_secrets_add(secret))
-            return err_describe(info, ERR_USAGE, "--config: too many passwords and keys to redact");
+            return err_describe(info, ERR_USAGE, KNOWN_SECRETS_EXCEEDED);
     }
 
     return ERR_NONE;
