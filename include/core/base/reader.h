@@ -11,6 +11,7 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
+#include "core/base/text_lines.h"
 #include "core/base/time.h"
 
 enum { STATEMENT_MESSAGE_BYTES = 704, STATEMENT_REASON_BYTES = 200, READER_EXPECTED_MAX = 64 };
@@ -38,6 +39,7 @@ struct expected {
 struct reader {
     const char *text;            /* borrowed */
     size_t length;               /* without the comment and trailing blanks */
+    size_t line_length;          /* with them */
     size_t word_start, word_end; /* the current word; word_start == length at the end of the line */
     uint8_t node_count;
     bool failed;
@@ -51,6 +53,12 @@ struct reader {
 /* Starts reading a line at its first word, ignoring any comment.  Fails immediately if the line is
  * not UTF-8 or contains control characters. */
 void reader_init(struct reader *self, const char *text, size_t length, uint8_t nodes);
+/* Starts reading the next line of a file.  Returns false at its end.  A line that is not UTF-8 is
+ * the last, since the others would only repeat its error. */
+bool reader_next_line(struct reader *self, struct text_lines *lines, uint8_t nodes);
+/* Takes the rest of the line as free text, in which only a `#` that stands alone begins a comment.
+ * Does not consume input. */
+void reader_begin_text(struct reader *self);
 
 /* Returns true if a word is left.  Does not consume input, nor do the next three functions. */
 bool reader_has_word(const struct reader *self);
@@ -114,6 +122,8 @@ bool reader_end(struct reader *self);
 /* Records an error at the current word, listing the expected items, and returns false.  Only the
  * first error of a line is kept. */
 bool reader_fail(struct reader *self);
+/* Fails, and returns true, if the current word is a number with a decimal comma. */
+bool reader_reject_decimal_comma(struct reader *self);
 /* Like reader_fail(), with a copy of `message`. */
 bool reader_fail_with(struct reader *self, const char *message);
 /* Like reader_fail(), with a formatted message. */

@@ -131,6 +131,9 @@ void text_append_shell_word(struct text *self, const char *word);
 void text_append_shell_path(struct text *self, const char *path);
 /* Appends a string as one POSIX shell argument, in single quotes if necessary. */
 void text_append_posix_quoted(struct text *self, const char *argument);
+/* Appends the first word of a POSIX shell command, without its quotes and backslashes, and returns
+ * the rest of the command.  Clears *is_literal if the shell would expand or interpret the word. */
+const char *text_read_shell_word(const char *command, struct text *out, bool *is_literal);
 /* Returns the display width of a string after escaping.  A character unknown to the locale counts
  * as 1. */
 int text_columns(const char *string);
@@ -142,6 +145,8 @@ size_t text_fitting_length(const char *string, int columns);
 size_t text_fitting_words_length(const char *text, int columns);
 
 /* ---- parsing ---- */
+
+#define NO_BREAK_SPACE "\xc2\xa0" /* as in text that is copied from a web page */
 
 static inline bool text_equal(const char *a, const char *b) {
     return strcmp(a, b) == 0;
@@ -172,11 +177,15 @@ bool text_parse_uint(const char *string, size_t length, uint64_t *out);       /*
 bool text_parse_int(const char *string, size_t length, int64_t *out);         /* may have a sign */
 bool text_parse_duration(const char *string, size_t length, int64_t *out_us); /* "1.5s", "0" */
 /* The duration syntax, for help and error messages. */
-#define DURATION_SYNTAX "a number and a unit: us, ms, s or m (250us, 1.5s)"
+#define DURATION_UNITS "us, ms, s, m or h"
+#define DURATION_SYNTAX "a number and a unit: " DURATION_UNITS " (250us, 1.5s)"
+/* Returns true if the string begins like a number, but has a comma between its digits: "1,5s". */
+bool text_has_decimal_comma(const char *string, size_t length);
+#define NO_DECIMAL_COMMA "a number has no decimal comma or thousands separator, as in 1.5 or 1500"
 bool text_parse_symbolic_duration(const char *string, size_t length,
                                   /* Also accepts a multiple of a timer: "2P". */
                                   struct duration *out);
-/* Parses a signed duration, whose unit may also be h or d (days): "+1h", "-90s". */
+/* Parses a signed duration, whose unit may also be d (days): "+1h", "-90s". */
 bool text_parse_offset(const char *string, size_t length, int64_t *out_us);
 /* Parses a percentage from 0 to 100 ("12.5", "12%") into parts per million. */
 bool text_parse_percent(const char *string, size_t length, uint32_t *out_ppm);

@@ -4,7 +4,6 @@
 #include "core/base/error.h"
 #include "runtime/io/lines.h"
 
-#define BYTE_ORDER_MARK "\xef\xbb\xbf"
 /* Maximum length of a trace line when reading; generous, to allow for future versions. */
 enum { TRACE_LINE_READ_BYTES = 1 << 20 };
 

@@ -9,6 +9,7 @@
 #include "core/base/node.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
+#include "core/base/text_lines.h"
 #include "core/base/time.h"
 
 enum { QUOTE_CHARACTERS_MAX = 40, WORD_MAX = 32, TIMER_MULTIPLE_MAX = 1000 };
@@ -141,6 +142,16 @@ static void diagnose_node_names(struct reader *self) {
     (void)reader_failf(self, "separate the node names with spaces: `%s`", separated.data);
 }
 
+bool reader_reject_decimal_comma(struct reader *self) {
+    if (!text_has_decimal_comma(self->text + self->word_start, self->word_end - self->word_start))
+        return false;
+
+    struct text word = text_local(STATEMENT_MESSAGE_BYTES);
+    append_quoted_input(self, self->word_end, &word);
+    (void)reader_failf(self, "%s: " NO_DECIMAL_COMMA, word.data);
+    return true;
+}
+
 bool reader_fail(struct reader *self) {
     if (self->failed)
         return false;
@@ -160,6 +171,10 @@ bool reader_fail(struct reader *self) {
         return reader_failf(self, "unexpected %s: expected the end of the line", word.data);
 
     /* The first error wins, so try the most specific messages first. */
+    if (strstr(word.data, NO_BREAK_SPACE) != NULL)
+        return reader_failf(self, "%s has a no-break space (U+00A0); use a plain space", word.data);
+    if (is_expected(self, EXPECTED_DURATION) || is_expected(self, EXPECTED_VALUE))
+        (void)reader_reject_decimal_comma(self);
     if (is_expected(self, EXPECTED_NODE))
         diagnose_node_names(self);
     int64_t number;
@@ -167,7 +182,7 @@ bool reader_fail(struct reader *self) {
         text_parse_int(self->text + self->word_start, self->word_end - self->word_start, &number))
         return reader_failf(self, "%s %s", word.data,
                             number < 0 ? "is not a duration: it cannot be negative"
-                                       : "needs a unit: us, ms, s or m");
+                                       : "needs a unit: " DURATION_UNITS);
 
     if (is_expected(self, EXPECTED_NODE) &&
         memchr(self->text + self->word_start, ',', self->word_end - self->word_start) != NULL)
@@ -210,6 +225,30 @@ static size_t closing_quote(const char *text, size_t length, size_t at) {
     return end < length ? end : length;
 }
 
+/* Ends the line at the first `#` from `from` on that begins a comment, and before trailing blanks.
+ * A `#` inside quotes begins none.  An unclosed quote is an ordinary character. */
+static void end_at_comment(struct reader *self, size_t from, bool must_stand_alone) {
+    const char *text = self->text;
+    const size_t length = self->line_length;
+    size_t end = from < length && memchr(text + from, '#', length - from) != NULL ? from : length;
+    for (bool may_close = true; end < length; end++) {
+        const bool stands_alone =
+            (end == 0 || is_blank(text[end - 1])) && (end + 1 == length || is_blank(text[end + 1]));
+        if (text[end] == '#' && (stands_alone || !must_stand_alone))
+            break;
+        if (text[end] != '"' || !may_close)
+            continue;
+
+        const size_t closing = closing_quote(text, length, end);
+        may_close = closing < length;
+        end = may_close ? closing : end;
+    }
+
+    while (end > from && is_blank(text[end - 1]))
+        end--;
+    self->length = end;
+}
+
 void reader_init(struct reader *self, const char *text, size_t length, uint8_t nodes) {
     REQUIRE(nodes >= 1 && nodes <= NODES_MAX);
 
@@ -224,9 +263,10 @@ void reader_init(struct reader *self, const char *text, size_t length, uint8_t n
     while (self->word_start < length && !self->failed) {
         const size_t bytes = text_char_length(text + self->word_start, length - self->word_start);
         const uint32_t code = text_decode_char(text + self->word_start, bytes > 0 ? bytes : 1);
-        if (bytes == 0)
-            (void)reader_failf(self, "not UTF-8: byte 0x%02x",
-                               (unsigned char)text[self->word_start]);
+        if (bytes == 0 || code == 0)
+            (void)reader_failf(self, NOT_UTF8, (unsigned char)text[self->word_start]);
+        else if (code == '\r')
+            (void)reader_failf(self, "a carriage return within a line; end lines with LF or CRLF");
         /* C0 controls except tab, DEL, and C1 controls. */
         else if ((code < 0x20 && code != '\t') || (code >= 0x7F && code < 0xA0))
             (void)reader_failf(self, "invalid control character: \\u%04x", code);
@@ -235,19 +275,27 @@ void reader_init(struct reader *self, const char *text, size_t length, uint8_t n
     }
 
     /* After a failure, only the part before the bad character is left. */
-    length = self->word_start;
+    self->line_length = self->word_start;
+    end_at_comment(self, 0, false);
+    (void)advance(self);
+}
 
-    /* `#` starts a comment, except inside quotes.  An unclosed quote is an ordinary character. */
-    size_t end = length > 0 && memchr(text, '#', length) != NULL ? 0 : length;
-    for (; end < length && text[end] != '#'; end++) {
-        const size_t closing = text[end] == '"' ? closing_quote(text, length, end) : length;
-        if (closing < length)
-            end = closing;
-    }
+bool reader_next_line(struct reader *self, struct text_lines *lines, uint8_t nodes) {
+    if (!text_lines_next(lines))
+        return false;
 
-    while (end > 0 && is_blank(text[end - 1]))
-        end--;
-    self->length = end;
+    reader_init(self, lines->line, lines->length, nodes);
+    if (self->failed && text_utf8_length(lines->line, lines->length) < lines->length)
+        lines->at = lines->end;
+    return true;
+}
+
+void reader_begin_text(struct reader *self) {
+    if (self->failed)
+        return;
+
+    end_at_comment(self, self->word_start, true);
+    self->word_end = self->word_start;
     (void)advance(self);
 }
 
@@ -367,7 +415,7 @@ bool reader_offset(struct reader *self, int64_t *out_us) {
     int64_t us;
     if (self->failed ||
         !text_parse_offset(self->text + self->word_start, self->word_end - self->word_start, &us)) {
-        if (!self->failed && reader_starts_with_any(self, "+-.0123456789"))
+        if (!reader_reject_decimal_comma(self) && reader_starts_with_any(self, "+-.0123456789"))
             return reader_fail_with(self, "a clock step needs a sign, a number and a unit (us, ms, "
                                           "s, m, h or d), such as +1h or -90s");
         return record_expected(self, EXPECTED_VALUE, "a step such as +1h or -90s");

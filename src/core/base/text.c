@@ -241,6 +241,28 @@ void text_append_posix_quoted(struct text *self, const char *argument) {
         text_append_char(self, '\'');
 }
 
+const char *text_read_shell_word(const char *command, struct text *out, bool *is_literal) {
+    const char *at = command + strspn(command, " \t\n");
+    char quote = '\0';
+    for (; *at != '\0' && (quote != '\0' || strchr(" \t\n", *at) == NULL); at++) {
+        if (*at == quote) {
+            quote = '\0';
+        } else if (quote == '\0' && (*at == '\'' || *at == '"')) {
+            quote = *at;
+        } else if (*at == '\\' && at[1] != '\0' &&
+                   (quote == '\0' || (quote == '"' && strchr("$`\"\\", at[1]) != NULL))) {
+            text_append_char(out, *++at);
+        } else {
+            const char *special = quote == '\0' ? "$`=(){};&|<>*?[~!#" : quote == '"' ? "$`" : "";
+            *is_literal &= strchr(special, *at) == NULL;
+            text_append_char(out, *at);
+        }
+    }
+
+    *is_literal &= quote == '\0';
+    return at;
+}
+
 /* Returns the display width of the first character after escaping, and sets *bytes to its length.
  * An escape takes 6 columns and a surrogate pair 12. */
 static int next_columns(const char *string, size_t *bytes) {
@@ -583,6 +605,7 @@ static const struct {
     { "ms", US_PER_MS, DURATION_US },
     { "s", US_PER_S, DURATION_US },
     { "m", 60 * US_PER_S, DURATION_US },
+    { "h", 3600 * US_PER_S, DURATION_US },
 };
 
 /* Clock offset units, largest first.  Here "d" is a day, not a hop. */
@@ -816,6 +839,15 @@ bool text_parse_duration(const char *string, size_t length, int64_t *out_us) {
         return false;
     *out_us = duration.amount;
     return true;
+}
+
+bool text_has_decimal_comma(const char *string, size_t length) {
+    const size_t sign = length > 0 && (string[0] == '+' || string[0] == '-') ? 1 : 0;
+    size_t at = sign;
+    while (at < length && (isdigit((unsigned char)string[at]) || string[at] == '.'))
+        at++;
+    return at > sign && at + 1 < length && string[at] == ',' &&
+           isdigit((unsigned char)string[at + 1]);
 }
 
 bool text_parse_offset(const char *string, size_t length, int64_t *out_us) {

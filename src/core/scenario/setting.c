@@ -441,6 +441,11 @@ static bool begins_with_list(const char *item) {
     return false;
 }
 
+/* No setting begins with a digit, so such a comma is left for the error about its value. */
+static bool is_separator(const char *at) {
+    return at[0] == ',' && (at[1] < '0' || at[1] > '9');
+}
+
 bool settings_parse(struct settings *self, const char *line, struct statement_error *error) {
     struct text copy = text_local(LINE_BYTES);
     text_append(&copy, line);
@@ -456,7 +461,7 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
 
         /* Only a list can have a `=` within its value, as in `kinds=D=witness`. */
         const char *value = begins_with_list(word) ? after + 1 : NULL;
-        for (end = at; end < copy.length && copy.data[end] != ','; end++) {
+        for (end = at; end < copy.length && !is_separator(copy.data + end); end++) {
             const bool is_in_value = value != NULL && copy.data + end >= value;
             if ((copy.data[end] == '=' && !is_in_value) || copy.data[end] == '+')
                 copy.data[end] = ' ';

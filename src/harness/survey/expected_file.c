@@ -2,18 +2,18 @@
 #include "harness/survey/expected_file.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "core/base/error.h"
 #include "core/base/reader.h"
+#include "core/base/text_lines.h"
 #include "runtime/io/output.h"
+#include "runtime/io/text_file.h"
 #include "runtime/session/diagnostics.h"
 
 #define SKIP_TERM "skip"
 #define LIMIT_OPERATOR "<="
-#define BYTE_ORDER_MARK "\xEF\xBB\xBF"
 enum { WORD_BYTES = 64, LIMIT_COUNT_MAX = 1000000000 };
 
 /* ---- rows ---- */
@@ -105,26 +105,36 @@ static bool read_name(const struct expected_file *self, struct reader *reader,
     return true;
 }
 
-/* `text` is what follows the name of the check in its word. */
-static bool read_limit(struct reader *reader, enum survey_check check, const char *text,
-                       size_t length, int64_t *out) {
+/* Reads what follows the name of the check, from the offset `at` on.  The limit may have blanks
+ * around its operator; its number then becomes the current word. */
+static bool read_limit(struct reader *reader, enum survey_check check, size_t at, int64_t *out) {
     const struct survey_check_info *info = &survey_checks[check];
-    const size_t skipped = strlen(LIMIT_OPERATOR);
-    const bool has_operator = length >= skipped && text_starts_with(text, LIMIT_OPERATOR);
+    const char *end = reader->text + reader->length, *text = reader->text + at;
+    text += text_blanks_length(text, end);
 
     *out = EXPECTED_NO_LIMIT;
-    if (length == 0)
+    if (at == reader->word_end && (text == end || strchr("<=>", *text) == NULL))
         return true;
     if (info->type == CHECK_HAS_NO_VALUE)
         return reader_failf(reader, "`%s` has no value that could be limited", info->name);
+
+    size_t length = 0;
+    if (text_starts_with(text, LIMIT_OPERATOR)) {
+        text += strlen(LIMIT_OPERATOR);
+        text += text_blanks_length(text, end);
+        while (text + length < end && text_blanks_length(text + length, end) == 0)
+            length++;
+        reader->word_end = (size_t)(text + length - reader->text);
+    }
+
+    if (text_has_decimal_comma(text, length))
+        return reader_failf(reader, "`%s`: " NO_DECIMAL_COMMA, info->name);
     if (info->type == CHECK_IS_TIME)
-        return (has_operator && text_parse_duration(text + skipped, length - skipped, out) &&
-                *out <= STATEMENT_DURATION_MAX_US) ||
+        return (text_parse_duration(text, length, out) && *out <= STATEMENT_DURATION_MAX_US) ||
                reader_failf(reader, "expected `%s<=DUR`, where DUR is " DURATION_SYNTAX,
                             info->name);
 
-    return (has_operator && text_parse_int(text + skipped, length - skipped, out) && *out >= 0 &&
-            *out <= LIMIT_COUNT_MAX) ||
+    return (text_parse_int(text, length, out) && *out >= 0 && *out <= LIMIT_COUNT_MAX) ||
            reader_failf(reader, "expected `%s<=N`, where N is a whole number", info->name);
 }
 
@@ -138,7 +148,7 @@ static bool read_term(const struct expected_file *self, struct reader *reader,
     struct text name = text_local(WORD_BYTES);
     const size_t limit_at = reader->word_start + peek_word(reader, "<=>", &name);
     if (name.length == 0)
-        return reader_fail_with(reader, "write a limit without spaces, as in `downtime<=10s`");
+        return reader_fail_with(reader, "a limit needs a name, as in `downtime<=10s`");
 
     const enum survey_check check = survey_check_find(name.data);
     if (check == SURVEY_CHECK_COUNT) {
@@ -157,8 +167,7 @@ static bool read_term(const struct expected_file *self, struct reader *reader,
         return reader_failf(reader, "`%s` requires %s", name.data, missing);
 
     row->checks |= CHECK_BIT(check);
-    return read_limit(reader, check, reader->text + limit_at, reader->word_end - limit_at,
-                      &row->limits[check]);
+    return read_limit(reader, check, limit_at, &row->limits[check]);
 }
 
 /* Adds the row of a line, if it has one.  On an error, sets reader->failed. */
@@ -180,22 +189,18 @@ static void read_row(struct expected_file *self, struct reader *reader, uint32_t
 }
 
 static int parse(struct expected_file *self, size_t bytes) {
-    const char *at = self->text, *end = at + bytes;
+    struct text_lines lines = text_lines_of(self->text, bytes);
     struct diagnostics diagnostics;
+    struct reader reader;
     int errors = 0;
     diagnostics_init(&diagnostics, self->path);
-    if (text_starts_with(at, BYTE_ORDER_MARK))
-        at += strlen(BYTE_ORDER_MARK);
 
-    for (uint32_t line = 1; at < end && errors < DIAGNOSTICS_SHOWN_MAX; line++) {
-        struct reader reader;
-        size_t length;
-        const char *text = text_next_line(&at, end, &length);
-        reader_init(&reader, text, length, self->header->cluster.node_count);
+    while (errors < DIAGNOSTICS_SHOWN_MAX &&
+           reader_next_line(&reader, &lines, self->header->cluster.node_count)) {
         if (!reader.failed)
-            read_row(self, &reader, line);
+            read_row(self, &reader, lines.number);
         if (reader.failed)
-            diagnostics_add(&diagnostics, EXIT_USAGE, line, reader.error.column,
+            diagnostics_add(&diagnostics, EXIT_USAGE, lines.number, reader.error.column,
                             reader.error.message);
         errors += reader.failed;
     }
@@ -207,25 +212,18 @@ static int parse(struct expected_file *self, size_t bytes) {
 
 static enum err read_text(struct expected_file *self, bool may_be_missing, size_t *bytes,
                           struct err_info *info) {
-    const char *path = text_excerpt(self->path, 200);
-    FILE *file = fopen(self->path, "re");
-    if (file == NULL && errno == ENOENT)
-        return may_be_missing ? ERR_NONE
-                              : err_describe(info, ERR_USAGE, "--expected: %s does not exist; %s",
-                                             path, "to create it, add --update");
-
-    *bytes = file != NULL ? fread(self->text, 1, sizeof self->text, file) : 0;
-    const int error = file == NULL || ferror(file) ? errno : 0;
-    if (file != NULL)
-        (void)fclose(file);
-
-    if (error != 0)
-        return err_describe(info, ERR_USAGE, "--expected: cannot read %s: %s", path,
-                            strerror(error));
-    if (*bytes == sizeof self->text)
-        return err_describe(info, ERR_USAGE, "--expected: %s is larger than %d KiB", path,
-                            EXPECTED_FILE_BYTES / 1024);
-    return ERR_NONE;
+    /* stdin could not be updated, so "-" is an ordinary name. */
+    const char *path = text_equal(self->path, "-") ? "./-" : self->path;
+    struct err_info cause;
+    if (text_file_read(path, self->text, sizeof self->text, bytes, &cause) == ERR_NONE)
+        return ERR_NONE;
+    if (errno != ENOENT)
+        return err_describe(info, ERR_USAGE, "--expected: %s", cause.text);
+    if (may_be_missing)
+        return ERR_NONE;
+    return err_describe(info, ERR_USAGE,
+                        "--expected: %s does not exist; to create it, add --update",
+                        text_excerpt(self->path, 200));
 }
 
 int expected_file_read(struct expected_file *self, const char *path,

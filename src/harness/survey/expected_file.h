@@ -39,7 +39,7 @@ struct expected_row {
 struct expected_file {
     const char *path; /* borrowed, as is `header` */
     const struct trace_header *header;
-    char text[EXPECTED_FILE_BYTES];
+    char text[EXPECTED_FILE_BYTES + 1];
     int row_count;
     struct expected_row rows[EXPECTED_ROWS_MAX]; /* in the order of their lines */
 };

@@ -8,6 +8,7 @@
 #include "core/base/json.h"
 #include "core/base/macros.h"
 #include "core/base/text.h"
+#include "core/base/text_lines.h"
 #include "runtime/io/lines.h"
 
 /* Recognizes a truncated trace line by its prefix, and a reformatted one by its keys. */
@@ -95,19 +96,16 @@ enum err file_type_peek(struct lines *file, const char *path, enum file_type *ou
         return ERR_NONE;
     }
 
-    for (int lines = 0; at < end && lines < 2 && *out != FILE_TYPE_TRACE;) {
-        const char *newline = memchr(at, '\n', (size_t)(end - at));
-        const size_t bytes = (size_t)((newline != NULL ? newline : end) - at);
-
+    struct text_lines lines = text_lines_of(at, (size_t)(end - at));
+    for (int count = 0; count < 2 && *out != FILE_TYPE_TRACE && text_lines_next(&lines);) {
         /* An overlong line from a device or pipe may never end, so it is left to the trace reader,
          * which rejects it.  In a regular file, such a line may be a hole at the start of a log. */
-        const bool endless = bytes > file->line_bytes_max && file->file_bytes == 0;
+        const bool endless = lines.length > file->line_bytes_max && file->file_bytes == 0;
 
-        lines += bytes > 1 || (bytes == 1 && *at != '\r');
-        if (lines > 0)
-            *out = endless || is_trace_line(at, bytes) ? FILE_TYPE_TRACE : FILE_TYPE_OTHER;
-
-        at += bytes + (newline != NULL);
+        count += lines.length > 0;
+        if (count > 0)
+            *out = endless || is_trace_line(lines.line, lines.length) ? FILE_TYPE_TRACE
+                                                                      : FILE_TYPE_OTHER;
     }
 
     return ERR_NONE;

@@ -7,6 +7,7 @@
 
 #include "core/base/error.h"
 #include "core/base/node.h"
+#include "core/base/text_lines.h"
 #include "core/trace/event.h"
 #include "core/trace/jsonl.h"
 #include "runtime/io/lines.h"
@@ -31,12 +32,12 @@ static enum engine_status next_record(struct trace_source *self, struct trace_li
             return ENGINE_END;
 
         const bool has_newline = line[bytes - 1] == '\n';
-        if (self->lines.line_no == 1 && bytes >= 3 && memcmp(line, BYTE_ORDER_MARK, 3) == 0) {
-            line += 3;
-            bytes -= 3;
-        }
-
-        while (bytes > 0 && strchr("\r\n \t", line[bytes - 1]) != NULL)
+        struct text_lines trimmed = text_lines_of(line, bytes);
+        (void)text_lines_next(&trimmed);
+        line = trimmed.line;
+        bytes = trimmed.length;
+        /* A crash of the machine can leave zeros at the end of a file. */
+        while (bytes > 0 && line[bytes - 1] == '\0')
             bytes--;
         if (bytes == 0)
             continue;
@@ -45,6 +46,11 @@ static enum engine_status next_record(struct trace_source *self, struct trace_li
         *err = jsonl_read_line(line, bytes, &self->header, out, &column, info);
         if (*err == ERR_NONE)
             return ENGINE_EVENT;
+
+        /* A truncated line may end within a character. */
+        const size_t valid = text_utf8_length(line, bytes);
+        if (valid < bytes && (has_newline || (size_t)column <= bytes))
+            err_info_set(info, NOT_UTF8, (unsigned char)line[valid]);
 
         /* Add the file and line to the message.  The line is truncated if it has no newline and the
          * error's `column` is past its end. */
@@ -95,7 +101,14 @@ enum err trace_source_open(struct trace_source *self, const char *path, struct e
     struct lines file;
     enum file_type type;
     enum err err = file_type_peek(&file, path, &type, info);
-    if (type == FILE_TYPE_OTHER || type == FILE_TYPE_RESULTS || is_dir(path))
+    struct text_lines first = text_lines_of(err == ERR_NONE ? file.unread.data : "",
+                                            err == ERR_NONE ? file.unread.end : 0);
+    (void)text_lines_next(&first);
+    const size_t valid = text_utf8_length(first.line, first.length);
+    if (type == FILE_TYPE_OTHER && valid < first.length)
+        err = err_describe(info, ERR_TRACE, "%s:1:1: " NOT_UTF8, text_excerpt(file.path, 200),
+                           (unsigned char)first.line[valid]);
+    else if (type == FILE_TYPE_OTHER || type == FILE_TYPE_RESULTS || is_dir(path))
         err = err_describe(info, ERR_TRACE,
                            "%s is not a trace; read logs and results with `ringleader explain`",
                            text_excerpt(file.path, 200));

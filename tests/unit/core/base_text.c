@@ -234,8 +234,9 @@ TEST(durations_need_a_unit_and_are_exact_to_the_microsecond) {
                           "0.0000019s  => 1us\n"
                           "1.5m        => 90s\n"
                           "60m         => 3600s\n"
+                          "1.5h        => 5400s\n"
                           "5000000000s => 5000000000s\n");
-    FOR_EACH (bad, "5", "s", ".s", "-1s", "+1s", "1 s", "1h", "1S", "1.2.3s", "1e3s", "",
+    FOR_EACH (bad, "5", "s", ".s", "-1s", "+1s", "1 s", "1w", "1S", "1.2.3s", "1e3s", "",
               "99999999999999999999s", "9223372036854775807us")
         assert_rejected(read_duration, bad);
     EXPECT_TEXT(short_duration(-2500).data, "-2500us");
