@@ -121,7 +121,7 @@ def is_overridden(configured: str, effective: str) -> bool:
     values = [_BOOLEANS.get(text.lower(), text.lower()) for text in (configured, effective)]
     if all(re.fullmatch(r"-?\d+(\.\d+)?", value) for value in values):
         return float(values[0]) != float(values[1])
-    if all(re.fullmatch(r"(\d+(\.\d+)?(ms|s))+", value) for value in values):
+    if all(re.fullmatch(r"(\d+(\.\d+)?(ms|s|m|h))+", value) for value in values):
         return round(seconds(values[0]) - seconds(values[1]), 6) != 0
     return all(re.fullmatch(r"[a-z_-]+", value) for value in values) and values[0] != values[1]
 
