@@ -8,7 +8,6 @@
  */
 #include "tui/script.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -16,13 +15,15 @@
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
+#include "core/base/require.h"
 #include "core/base/text.h"
+#include "core/base/text_lines.h"
 #include "core/base/time.h"
 #include "runtime/io/output.h"
 #include "runtime/io/output_file.h"
 #include "runtime/io/print.h"
+#include "runtime/io/text_file.h"
 #include "runtime/session/diagnostics.h"
-#include "runtime/session/setup.h"
 #include "tui/dispatch.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/screenshot.h"
@@ -47,9 +48,8 @@ static const char *const statements[KINDS] = {
 /* The script is parsed twice: once to validate it, then line by line as it runs. */
 static struct {
     const char *path;
-    const char *at, *end; /* the lines that are still to be read */
-    uint32_t line;        /* number of the last line read */
-    int64_t timeout_us;   /* for the waits that follow */
+    struct text_lines lines;
+    int64_t timeout_us; /* for the waits that follow */
     struct reader in;
     struct err_info failure; /* "" unless a step has failed */
 } script;
@@ -93,8 +93,12 @@ static bool read_text(struct reader *in, bool bare) {
     if (reader_quoted(in, step.text, sizeof step.text))
         return true;
     /* in->failed distinguishes malformed quoting from no quoting. */
-    return (!in->failed && bare && reader_rest_of_line(in, step.text, sizeof step.text)) ||
-           reader_fail(in);
+    if (in->failed || !bare)
+        return reader_fail(in);
+
+    if (reader_has_word(in))
+        reader_begin_text(in);
+    return reader_rest_of_line(in, step.text, sizeof step.text) || reader_fail(in);
 }
 
 /* Reads the text of `type` or `paste`, and stores a key for each character in `codes`.  A paste
@@ -200,12 +204,8 @@ static bool read_statement(struct reader *in) {
  * script, or on an error, which sets script.in.failed. */
 static bool read_step(void) {
     struct reader *in = &script.in;
-    while (script.at < script.end) {
-        size_t length;
-        const char *line = text_next_line(&script.at, script.end, &length);
-        script.line++;
-        /* Scripts never name nodes, so any node count will do. */
-        reader_init(in, line, length, NODES_MAX);
+    /* Scripts never name nodes, so any node count will do. */
+    while (reader_next_line(in, &script.lines, NODES_MAX)) {
         if (in->failed)
             return false;
         if (reader_has_word(in))
@@ -216,52 +216,42 @@ static bool read_step(void) {
 }
 
 static void rewind_script(const char *bytes, size_t length) {
-    script.at = bytes;
-    script.end = bytes + length;
-    script.line = 0;
+    script.lines = text_lines_of(bytes, length);
     script.timeout_us = TIMEOUT_S * US_PER_S;
     script.in.failed = false;
 }
 
 uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
                       struct statement_error *error) {
-    /* setup_read_file() stops at SCRIPT_BYTES_MAX, so a file of that length may be truncated. */
-    if (length >= SCRIPT_BYTES_MAX) {
-        *error = (struct statement_error){ .column = 1 };
-        text_format(error->message, sizeof error->message, "the file is larger than %d bytes",
-                    SCRIPT_BYTES_MAX - 1);
-        return 1;
-    }
-
+    REQUIRE(length <= SCRIPT_BYTES_MAX);
     for (rewind_script(bytes, length); read_step();) {
         if (!has_terminal || step.kind != SCREEN || !text_equal(step.text, "-"))
             continue;
         *error =
             (struct statement_error){ .column = step.column,
                                       .message = "the dashboard uses stdout" EXCLUSIVE_ADVICE };
-        return script.line;
+        return script.lines.number;
     }
 
     *error = script.in.error;
     if (script.in.failed)
-        return script.line;
+        return script.lines.number;
 
     rewind_script(bytes, length);
     return 0;
 }
 
-int script_load(const char *path, bool has_terminal, char bytes[SCRIPT_BYTES_MAX]) {
+int script_load(const char *path, bool has_terminal, char bytes[SCRIPT_BYTES_MAX + 1]) {
     const bool from_stdin = text_equal(path, "-");
     struct statement_error error;
     size_t length;
     if (from_stdin && has_terminal)
         return diagnostics_usage_error("--keys -: the dashboard uses stdin" EXCLUSIVE_ADVICE);
 
-    const int code = setup_read_file(path, bytes, SCRIPT_BYTES_MAX, &length);
-    if (code != EXIT_PASS) {
-        print(stderr, "ringleader: cannot read %s: %s\n", path, strerror(errno));
-        return code;
-    }
+    struct err_info info;
+    const enum err err = text_file_read(path, bytes, SCRIPT_BYTES_MAX + 1, &length, &info);
+    if (err != ERR_NONE)
+        return diagnostics_report(err, &info);
 
     script.path = from_stdin ? "stdin" : path;
     const uint32_t line = script_parse(bytes, length, has_terminal, &error);
@@ -409,8 +399,8 @@ void script_advance(struct dashboard *d) {
 void script_print_failure(const struct dashboard *d) {
     if (script.failure.text[0] == '\0')
         return;
-    print(stderr, "%s:%u:%u: %s%s\n", script.path, script.line, step.column, script.failure.text,
-          step.kind == SCREEN ? "" : "; the screen shows:");
+    print(stderr, "%s:%u:%u: %s%s\n", script.path, script.lines.number, step.column,
+          script.failure.text, step.kind == SCREEN ? "" : "; the screen shows:");
     if (step.kind != SCREEN)
         screenshot_write(d->cells, SCREENSHOT_TEXT, d->theme, stderr);
 }

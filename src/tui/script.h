@@ -18,7 +18,7 @@ uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
                       struct statement_error *error);
 /* Reads a script from a file or stdin (-) into `bytes`, which must outlive its execution.  Prints
  * errors on stderr and returns the exit code. */
-int script_load(const char *path, bool has_terminal, char bytes[SCRIPT_BYTES_MAX]);
+int script_load(const char *path, bool has_terminal, char bytes[SCRIPT_BYTES_MAX + 1]);
 /* Executes the script's steps until one has to wait.  A failed step makes the dashboard exit. */
 void script_advance(struct dashboard *d);
 /* Prints the failed step, if any.  Call it after the terminal is restored. */

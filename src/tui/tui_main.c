@@ -272,7 +272,7 @@ static int show_run(const struct scenario *scenario, const char *warning, struct
     return has_verdict() ? exit_code_most_severe(closed, session.monitor.verdict.exit) : closed;
 }
 
-static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES_MAX],
+static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES_MAX + 1],
                      struct asciicast *cast) {
     const char *keys = options->key_script;
     int code = keys != NULL ? script_load(keys, !options->no_terminal, script) : EXIT_PASS;
@@ -281,9 +281,7 @@ static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES
     char warning[STATUS_MESSAGE_BYTES] = "";
     if (keys == NULL)
         config_read(&with_config, warning); /* scripts ignore the config, to be reproducible */
-    if (!progress_read(&with_config))
-        text_format(warning, sizeof warning, "the progress file's path is longer than %d bytes",
-                    PATH_MAX - 1);
+    progress_read(&with_config, warning);
 
     if (code == EXIT_PASS)
         code = next_run_prepare_first(&next, &with_config);
@@ -330,7 +328,7 @@ int tui_main(const struct tui_options *options) {
     if (options->is_replay)
         programs_set_trusted(options->settings.programs.command);
 
-    char *script = xmalloc(SCRIPT_BYTES_MAX);
+    char *script = xmalloc(SCRIPT_BYTES_MAX + 1);
     struct asciicast *cast = xcalloc(1, sizeof *cast);
     const int code = show_runs(options, script, cast);
     free(script);

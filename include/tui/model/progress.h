@@ -6,14 +6,15 @@
 #pragma once
 
 #include "runtime/io/builtin.h"
+#include "tui/model/limits.h"
 #include "tui/tui_options.h"
 
 struct dashboard;
 
 /* Finds and reads the file.  Call it before the other functions.  With scripted key presses
- * (--keys), the default file is ignored, so that the output is the same for every user.  Returns
- * false if its path is too long; then no file is used. */
-bool progress_read(const struct tui_options *options);
+ * (--keys), the default file is ignored, so that the output is the same for every user.  Sets
+ * `warning` if its path is too long, or if it is not UTF-8. */
+void progress_read(const struct tui_options *options, char warning[STATUS_MESSAGE_BYTES]);
 bool progress_is_finished(const struct builtin *scenario);
 /* Returns the index in `builtins` of the first unfinished lesson, or -1. */
 int progress_next_lesson(void);

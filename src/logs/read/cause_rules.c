@@ -100,10 +100,12 @@ static enum err parse_min_threshold(const struct block_line *self) {
     struct log_rule *rule = &self->file->rule_template;
     char *unit;
     const long times = strtol(self->value, &unit, 10);
-    if (text_equal(unit, " times") && times > 0 && times <= TIMES_MAX)
+    if (text_equal(skip_blanks(unit), "times") && times > 0 && times <= TIMES_MAX)
         rule->min_count = (uint32_t)times;
-    else if (text_equal(unit, " terms") && times > 0 && times <= TIMES_MAX)
+    else if (text_equal(skip_blanks(unit), "terms") && times > 0 && times <= TIMES_MAX)
         rule->min_term = (uint32_t)times;
+    else if (text_has_decimal_comma(self->value, strlen(self->value)))
+        return reject(self, NO_DECIMAL_COMMA);
     else if (!text_parse_duration(self->value, strlen(self->value), &rule->min_duration_us))
         return reject(self, "expected a duration such as `1s`, or a number such as `3 times`");
 

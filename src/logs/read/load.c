@@ -5,35 +5,23 @@
 #include <string.h>
 
 #include "core/base/error.h"
+#include "core/base/text.h"
 #include "logs/read/log_reader.h"
 #include "logs/read/log_rules.h"
 #include "runtime/io/builtin.h"
-#include "runtime/io/lines.h"
+#include "runtime/io/text_file.h"
 #include "runtime/threads/memory.h"
 
 /* Adds a user-supplied rule file.  ERR_USAGE: it is unreadable or invalid. */
 static enum err add_rules_file(struct log_reader *reader, const char *path, struct err_info *info) {
-    struct lines lines;
-    char *text = xmalloc(RULES_BYTES_MAX);
-    size_t length = 0;
-    enum err err = lines_open(&lines, path, RULES_BYTES_MAX, info);
-
-    for (size_t bytes = 1; err == ERR_NONE && bytes > 0; length += bytes) {
-        const char *line;
-        err = lines_next(&lines, &line, &bytes, info);
-        if (err == ERR_NONE && bytes > RULES_BYTES_MAX - length)
-            err = err_describe(info, ERR_USAGE, "%s: a rule file must not exceed %d KiB",
-                               lines.path, RULES_BYTES_MAX >> 10);
-        if (err == ERR_NONE && bytes > 0)
-            memcpy(text + length, line, bytes);
-    }
-
+    char *text = xmalloc(RULES_BYTES_MAX + 1);
+    size_t length;
+    enum err err = text_file_read(path, text, RULES_BYTES_MAX + 1, &length, info);
     if (err == ERR_NONE)
-        err = log_reader_add_rules(reader, lines.path, text, length, info);
-    lines_close(&lines);
+        err = log_reader_add_rules(reader, text_equal(path, "-") ? "stdin" : path, text, length,
+                                   info);
     free(text);
-    /* An unreadable rule file is a usage error, not a bad trace. */
-    return err == ERR_TRACE ? ERR_USAGE : err;
+    return err;
 }
 
 enum err logs_load(struct log_reader **out, const char *rule_paths, struct err_info *info) {

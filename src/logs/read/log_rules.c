@@ -10,6 +10,7 @@
 #include "core/base/removed_words.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
+#include "core/base/text_lines.h"
 #include "logs/read/cause_rules.h"
 #include "logs/read/list.h"
 #include "logs/read/pattern.h"
@@ -174,6 +175,9 @@ static bool read_rule(struct reader *tokens, struct slice line, struct log_rule 
             break;
     }
 
+    const char *no_break = strstr(line.data, NO_BREAK_SPACE);
+    if (gap == end && no_break != NULL)
+        return fail_at(tokens, line, no_break, "a no-break space (U+00A0); use a plain space");
     if (gap == end)
         return fail_at(tokens, line, end,
                        "expected two spaces between the meaning and its pattern");
@@ -244,21 +248,23 @@ static enum err read_block_line(struct rule_file *self, struct slice line, int n
     return err;
 }
 
-/* Reads one line of a rule file.  On ERR_USAGE, `tokens` holds the message. */
-static enum err read_line(struct rule_file *self, struct slice line, int number,
+/* Reads the current line of a rule file, which a NUL follows.  On ERR_USAGE, `tokens` holds the
+ * message. */
+static enum err read_line(struct rule_file *self, const struct text_lines *lines,
                           struct reader *tokens) {
-    static const char title[] = "# logs:";
-    const char *first = skip_blanks(line.data);
-    reader_init(tokens, line.data, line.length, NODES_MAX);
+    const struct slice line = { lines->line, lines->length };
+    const int number = (int)lines->number;
+    const char *first = skip_blanks(line.data), *title = text_lines_comment_value(lines, "logs");
     if (tokens->failed)
         return ERR_USAGE;
     /* The comment "# logs: TITLE" gives the system the name that reports show. */
-    if (text_starts_with(first, title))
-        text_copy(self->system.title, LOG_PHRASE_BYTES, skip_blanks(first + sizeof title - 1));
+    if (title != NULL)
+        text_copy(self->system.title, LOG_PHRASE_BYTES, title);
     if (*first == '#' || *first == '\0')
         return ERR_NONE;
 
     if (*first == '=') {
+        tokens->word_end = tokens->word_start + 1; /* it needs no space after it */
         const bool ok =
             read_setting(tokens, &self->system) ? reader_end(tokens) : reader_fail(tokens);
         return ok ? ERR_NONE : ERR_USAGE;
@@ -284,7 +290,7 @@ enum err rules_parse(struct rule_file *self, struct slice path, struct slice tex
                      struct err_info *info) {
     /* The rules and patterns point into this copy of the text, which is cut into lines in place. */
     const char *name = pool_copy(&self->pool, path);
-    char *at = pool_copy(&self->pool, text);
+    char *copy = pool_copy(&self->pool, text);
 
     struct log_system *system = &self->system;
     *system = (struct log_system){ .path = name, .sentinel_word = "sentinel", .term_word = "term" };
@@ -295,24 +301,13 @@ enum err rules_parse(struct rule_file *self, struct slice path, struct slice tex
     system->name = pool_copy(&self->pool, has_suffix ? slice_between(base, dot) : slice_of(base));
     text_copy(system->title, sizeof system->title, system->name);
 
-    char *end = at + text.length;
-    if (text_starts_with(at, "\xEF\xBB\xBF"))
-        at += 3;
-
-    for (int number = 1; at < end; number++) {
-        char *next = memchr(at, '\n', (size_t)(end - at));
-        char *last = next != NULL ? next : end;
-        while (last > at && (is_blank(last[-1]) || last[-1] == '\r'))
-            last--;
-
-        *last = '\0';
-        struct reader tokens;
-        const enum err err = read_line(self, slice_between(at, last), number, &tokens);
+    struct text_lines lines = text_lines_of(copy, text.length);
+    for (struct reader tokens; reader_next_line(&tokens, &lines, NODES_MAX);) {
+        copy[lines.line + lines.length - copy] = '\0';
+        const enum err err = read_line(self, &lines, &tokens);
         if (err != ERR_NONE)
-            return err_describe(info, err, "%s:%d:%u: %s", name, number,
+            return err_describe(info, err, "%s:%u:%u: %s", name, (unsigned)lines.number,
                                 (unsigned)tokens.error.column, tokens.error.message);
-
-        at = next != NULL ? next + 1 : end;
     }
 
     if (self->rules.count == 0)

@@ -1,10 +1,13 @@
 /* Reads and writes the progress file, which has one scenario name per line. */
 #include "tui/model/progress.h"
 
+#include <limits.h>
 #include <string.h>
 
+#include "core/base/error.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
+#include "core/base/text_lines.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/output.h"
@@ -21,29 +24,26 @@ static struct xdg_file progress;
 static bool done[SCENARIOS_MAX]; /* by index in builtins */
 
 /* Reads the file and marks its scenarios as done.  Appends all other lines to *others unless it is
- * NULL.  Returns NULL or an error message. */
-static const char *read_progress(struct text *others) {
-    const char *error = xdg_file_read(&progress);
-    for (const char *at = progress.bytes; at < progress.end;) {
+ * NULL.  Returns the errors of xdg_file_read(). */
+static enum err read_progress(struct text *others, struct err_info *info) {
+    const enum err err = xdg_file_read(&progress, info);
+    struct text_lines lines = text_lines_of(progress.bytes, progress.length);
+    for (const char *begin = lines.at; text_lines_next(&lines); begin = lines.at) {
         struct text name = text_local(NAME_BYTES);
-        size_t length;
-        const char *line = text_next_line(&at, progress.end, &length);
-        text_append_n(&name, line, length);
+        const size_t indent = text_blanks_length(lines.line, lines.line + lines.length);
+        text_append_n(&name, lines.line + indent, lines.length - indent);
 
         const struct builtin *scenario = builtin_find(name.data);
         if (scenario != NULL)
             done[scenario - builtins] = true;
-        if (scenario != NULL || others == NULL)
-            continue;
-
-        text_append_n(others, line, length);
-        text_append(others, "\n");
+        else if (others != NULL)
+            text_append_n(others, begin, (size_t)(lines.at - begin));
     }
 
-    return error;
+    return err;
 }
 
-bool progress_read(const struct tui_options *options) {
+void progress_read(const struct tui_options *options, char warning[STATUS_MESSAGE_BYTES]) {
     const char *path = options->progress_path;
     REQUIRE(builtin_count <= SCENARIOS_MAX);
 
@@ -52,8 +52,18 @@ bool progress_read(const struct tui_options *options) {
         fits = text_copy_exact(progress.path, sizeof progress.path, path);
     else if (options->key_script == NULL)
         fits = xdg_file_set_path(&progress, "XDG_STATE_HOME", "/.local/state", "done");
-    read_progress(NULL);
-    return fits;
+    if (!fits)
+        text_format(warning, STATUS_MESSAGE_BYTES,
+                    "the progress file's path is longer than %d bytes", PATH_MAX - 1);
+
+    (void)read_progress(NULL, &(struct err_info){});
+    struct text_lines lines = text_lines_of(progress.bytes, progress.length);
+    while (warning[0] == '\0' && text_lines_next(&lines)) {
+        const size_t valid = text_utf8_length(lines.line, lines.length);
+        if (valid < lines.length)
+            text_format(warning, STATUS_MESSAGE_BYTES, "%s:%u: " NOT_UTF8, progress.path,
+                        lines.number, (unsigned char)lines.line[valid]);
+    }
 }
 
 bool progress_is_finished(const struct builtin *scenario) {
@@ -92,31 +102,29 @@ void progress_mark_finished(const struct builtin *scenario) {
         return;
 
     done[scenario - builtins] = true;
-    if (progress.path[0] == '\0' || xdg_file_read(&progress) != NULL)
+    if (progress.path[0] == '\0' || xdg_file_read(&progress, &(struct err_info){}) != ERR_NONE)
         return;
 
     /* The name, and a line break on each side. */
     struct text line = text_local(NAME_BYTES + 2);
     /* A hand-edited file may not end with a newline. */
-    if (progress.end > progress.bytes && progress.end[-1] != '\n')
+    if (progress.length > 0 && progress.bytes[progress.length - 1] != '\n')
         text_append(&line, "\n");
     text_appendf(&line, "%s\n", scenario->name);
     append_progress(&line);
 }
 
 void progress_reset(struct dashboard *d) {
-    /* Two extra bytes for a missing final newline and the terminator. */
-    char bytes[XDG_FILE_BYTES_MAX + 2];
+    char bytes[XDG_FILE_BYTES_MAX + 1];
     struct text kept = text_init(bytes, sizeof bytes);
-    const char *error = read_progress(&kept);
+    struct err_info info;
+    enum err err = read_progress(&kept, &info);
     memset(done, 0, sizeof done);
 
-    struct err_info info;
-    const bool has_removed_lines = progress.bytes + kept.length < progress.end;
-    if (has_removed_lines && output_replace(progress.path, &kept, &info) != ERR_NONE)
+    if (kept.length < progress.length)
+        err = output_replace(progress.path, &kept, &info);
+    if (err != ERR_NONE)
         status_message_error(d, "%s", info.text);
-    else if (!has_removed_lines && error != NULL)
-        status_message_error(d, "cannot write %s: %s", progress.path, error);
     else
         status_message_info(d, "your progress is reset: no lesson is done");
 }

@@ -5,9 +5,11 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
+#include "core/base/text_lines.h"
 #include "tui/model/limits.h"
 #include "tui/model/pace.h"
 #include "tui/model/xdg_file.h"
@@ -36,7 +38,8 @@ static void read_speed(struct reader *in, uint32_t *permille) {
 
     /* Go back, so that the error points at the start of the word. */
     *in = before;
-    reader_fail_with(in, "expected a speed from 0.01 to 10, or auto");
+    if (!reader_reject_decimal_comma(in))
+        reader_fail_with(in, "expected a speed from 0.01 to 10, or auto");
 }
 
 bool config_parse_line(const char *line, size_t length, struct user_config *out,
@@ -72,15 +75,16 @@ void config_read(struct tui_options *options, char warning[STATUS_MESSAGE_BYTES]
     struct user_config config = { .theme = THEME_NEUTRAL };
     if (!xdg_file_set_path(&file, "XDG_CONFIG_HOME", "/.config", "config"))
         text_appendf(&message, "the configuration's path is longer than %d bytes", PATH_MAX - 1);
-    const char *read_error = xdg_file_read(&file), *at = file.bytes;
-    if (read_error != NULL)
-        text_appendf(&message, "cannot read %s: %s", file.path, read_error);
+    struct err_info info;
+    if (xdg_file_read(&file, &info) != ERR_NONE)
+        text_append(&message, info.text);
 
-    for (size_t number = 1, length; at < file.end; number++) {
+    for (struct text_lines lines = text_lines_of(file.bytes, file.length);
+         text_lines_next(&lines);) {
         struct statement_error error;
-        const char *text = text_next_line(&at, file.end, &length);
-        if (!config_parse_line(text, length, &config, &error) && message.length == 0)
-            text_appendf(&message, "%s:%zu:%u: %s", file.path, number, error.column, error.message);
+        if (!config_parse_line(lines.line, lines.length, &config, &error) && message.length == 0)
+            text_appendf(&message, "%s:%u:%u: %s", file.path, lines.number, error.column,
+                         error.message);
     }
 
     /* The default theme does not count as a choice.  A speed of 0 is automatic. */

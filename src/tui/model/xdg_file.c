@@ -2,13 +2,11 @@
 #include "tui/model/xdg_file.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stdlib.h>
-#include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
+#include "core/base/error.h"
 #include "core/base/text.h"
+#include "runtime/io/text_file.h"
 
 bool xdg_file_set_path(struct xdg_file *self, const char *variable, const char *fallback,
                        const char *name) {
@@ -24,23 +22,12 @@ bool xdg_file_set_path(struct xdg_file *self, const char *variable, const char *
                              name);
 }
 
-const char *xdg_file_read(struct xdg_file *self) {
-    struct stat status;
-    self->end = self->bytes;
-    if (stat(self->path, &status) != 0)
-        return errno == ENOENT || errno == ENOTDIR ? NULL : strerror(errno);
-    if (!S_ISREG(status.st_mode))
-        return "not a regular file";
-    if (status.st_size > XDG_FILE_BYTES_MAX)
-        return "the file is larger than 64 KiB";
+enum err xdg_file_read(struct xdg_file *self, struct err_info *info) {
+    const enum err err =
+        text_file_read_regular(self->path, self->bytes, sizeof self->bytes, &self->length, info);
+    if (err == ERR_NONE)
+        return err;
 
-    const int fd = open(self->path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-    const ssize_t count = fd >= 0 ? read(fd, self->bytes, sizeof self->bytes) : -1;
-    const char *error = count < 0 ? strerror(errno) : NULL;
-    if (fd >= 0)
-        close(fd);
-    if (count > 0)
-        self->end += count;
-
-    return error;
+    self->length = 0;
+    return errno == ENOENT || errno == ENOTDIR ? ERR_NONE : err;
 }

@@ -2,6 +2,7 @@
  * run.  A comparison cluster runs next to it and gets the same faults. */
 #include "tui/pages/menu_examples.h"
 
+#include <errno.h>
 #include <glob.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -9,10 +10,12 @@
 #include "core/base/error.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
+#include "core/base/text_lines.h"
 #include "core/election/quorum.h"
 #include "core/scenario/setting.h"
 #include "core/trace/subject.h"
 #include "runtime/io/builtin.h"
+#include "runtime/io/text_file.h"
 #include "runtime/session/catalog.h"
 #include "runtime/session/comparison.h"
 #include "runtime/session/setup.h"
@@ -68,17 +71,19 @@ static void add_local_files(struct menu *menu, const char *search) {
     for (size_t i = 0; i < files.gl_pathc; i++) {
         const char *path = files.gl_pathv[i];
         char line[sizeof(struct menu_row)] = "";
-        struct stat status;
+        struct err_info info;
         size_t length;
-        /* Skip all but readable regular files whose name fits. */
-        if (strlen(path) >= PROMPT_LINE_BYTES || stat(path, &status) != 0 ||
-            !S_ISREG(status.st_mode) ||
-            setup_read_file(path, line, sizeof line - 1, &length) != EXIT_PASS)
+        /* Skip all but readable regular files whose name fits.  Their beginning is enough. */
+        if (strlen(path) >= PROMPT_LINE_BYTES ||
+            (text_file_read_regular(path, line, sizeof line, &length, &info) != ERR_NONE &&
+             errno != EFBIG))
             continue;
 
         /* The title is the first line, if that is a comment. */
-        line[line[0] == '#' ? strcspn(line, "\r\n") : 0] = '\0';
-        const struct builtin scenario = { path, text_temp("%s", line + strspn(line, "# ")),
+        struct text_lines lines = text_lines_of(line, length);
+        const bool has_title = text_lines_next(&lines) && lines.line[0] == '#';
+        const char *comment = text_temp("%.*s", has_title ? (int)lines.length : 0, lines.line);
+        const struct builtin scenario = { path, comment + strspn(comment, "# "),
                                           .section = "your files" };
         if (add_row(menu, search, &scenario, " ", &section))
             continue;
