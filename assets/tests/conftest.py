@@ -1,6 +1,7 @@
 """Fixtures for tests that run under `ringleader with`. See `ringleader help pytest`."""
 
 import json
+import os
 import signal
 import subprocess
 
@@ -11,11 +12,13 @@ import pytest
 def do(request):
     """Executes statements and returns the cluster's state. Repairs the cluster after the test."""
 
-    def do(statements):
-        command = ["ringleader", "do", "--format", "json", statements]
-        return json.loads(subprocess.check_output(command))
+    def do(*arguments):
+        # The variable holds the test's name, which may be too long for a process.
+        env = {**os.environ, "PYTEST_CURRENT_TEST": ""}
+        command = ["ringleader", "do", "--format", "json", *arguments]
+        return json.loads(subprocess.check_output(command, env=env))
 
-    do(f"note {request.node.name}")
+    do(f"--note={request.node.name[:1000]}")  # ringleader shortens it further, and marks the cut
     yield do
     do("repair")
 

@@ -9,7 +9,7 @@ const Redis = require('ioredis');
 // Executes statements. It must not block, or the driver would not see the failover happen.
 const ringleaderDo = (statements) => promisify(execFile)('ringleader', ['do', statements]);
 
-beforeEach((t) => ringleaderDo(`note ${t.name}`));
+beforeEach((t) => ringleaderDo(`--note=${t.name.slice(0, 1000)}`));
 afterEach(() => ringleaderDo('repair'));
 
 // Resolves to 'OK' if an order is saved within 10 s of a failover, and otherwise to 'blocked'.

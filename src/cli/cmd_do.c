@@ -1,18 +1,24 @@
 /* The `do` command: executes statements in a running cluster. */
 #include <stdio.h>
+#include <string.h>
 
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
 #include "core/base/error.h"
 #include "core/base/json.h"
+#include "core/base/reader.h"
 #include "core/base/text.h"
+#include "core/scenario/one_liner.h"
+#include "core/trace/command.h"
 #include "runtime/io/print.h"
 #include "runtime/session/control_socket.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/threads/sys.h"
 
 static const struct option_row do_options[] = {
+    { "note", "TEXT", "first add this note to the trace, whatever it contains",
+      .type = TAKES_TEXT },
     RUN_OPTION,
     { "format", "FORMAT", NULL, TAKES_CHOICE, .choices = WORD_LIST("text", "json"),
       .default_value = "text" },
@@ -57,11 +63,25 @@ static void print_nodes(const char *reply) {
     }
 }
 
+/* Appends the statement for --note, and a separator that suits the operands after it. */
+static void append_note(const struct options *options, struct text *out) {
+    const struct command note = command_note(NOTE_PLAIN, options_text(options, "note"));
+    text_append(out, "note");
+    reader_append_quoted(note.note, out);
+
+    bool is_one_liner = true;
+    for (int i = 0; i < options->operand_count; i++)
+        is_one_liner &= one_liner_matches(options->operands[i], strlen(options->operands[i]));
+    text_append_char(out, is_one_liner ? ';' : '\n');
+}
+
 static int do_main(const struct options *options) {
     struct control_call call;
     struct err_info info;
     char statements[CONTROL_REQUEST_BYTES_MAX + 1];
     struct text joined = text_init_exact(statements, sizeof statements);
+    if (options_has(options, "note"))
+        append_note(options, &joined);
     for (int i = 0; i < options->operand_count; i++) {
         text_append(&joined, i > 0 ? " " : "");
         text_append(&joined, options->operands[i]);

@@ -63,6 +63,9 @@ bool statement_parse(const char *text, size_t length, uint8_t nodes, struct stat
  * returns false, and the error is in the reader. */
 bool statement_read(struct reader *in, struct statement *out);
 
+/* Reads the free text at the end of a line.  Fails if it would swallow a statement. */
+bool statement_read_text(struct reader *in, char *out, size_t bytes);
+
 /* Checks that all named nodes exist in a cluster of `nodes` nodes, and that no selector is empty.
  * The error points at the leftmost unknown name. */
 bool statement_check_nodes(const struct statement *self, uint8_t nodes,

@@ -343,16 +343,16 @@ void command_print_nodes(const struct command *command, const struct unresolved_
                          struct text *out);
 /* Parses the output of command_print(), for a cluster of `nodes` nodes. */
 bool command_parse(const char *string, uint8_t nodes, struct command *out);
-/* Appends the canonical form: sorted names, single spaces. */
+/* Appends the canonical form: sorted names, single spaces.  A note is appended as it is. */
 void command_print(const struct command *command, struct text *out);
-/* Like command_print(), but includes the unresolved parts as the user wrote them. */
+/* Like command_print(), but as a statement for command_read(), with its unresolved parts. */
 void command_print_unresolved(const struct command *command,
                               const struct unresolved_args *unresolved, struct text *out);
 /* Like command_print(), but for display: a note starts with the label of its kind. */
 void command_describe(const struct command *command, struct text *out);
 
-/* Returns a note command.  The text is truncated to fit, and at any `#`, which would start a
- * comment. */
+/* Returns a note command.  Unprintable characters of the text are escaped, and it ends with "..."
+ * if it does not fit. */
 struct command command_note(enum note_kind kind, const char *text);
 static inline bool command_is_note(const struct command *command, enum note_kind kind) {
     return command->kind == COMMAND_NOTE && command->note_kind == kind;

@@ -2,8 +2,6 @@
  * that take `diagnostics` clear them first. */
 #pragma once
 
-#include <stddef.h>
-
 #include "core/scenario/scenario.h"
 #include "runtime/session/diagnostics.h"
 
@@ -20,12 +18,5 @@ struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagno
  * error. */
 struct scenario *setup_load_inline(const char *lines, struct diagnostics *diagnostics);
 
-/* If the text is a single line, replaces each `;` by a newline and each `\;` by `;`, in place.
- * Returns the new length.  A text that is too large for a scenario is left as it is. */
-size_t setup_split_one_liner(char *bytes, size_t length);
-
 /* Returns true if `path` is readable and not a directory. */
 bool setup_is_readable_file(const char *path);
-/* Reads at most `bytes` bytes from a file, or from stdin for "-".  Returns EXIT_PASS on success.
- * On failure, sets errno and returns EXIT_USAGE for a wrong path, or EXIT_ENVIRONMENT otherwise. */
-int setup_read_file(const char *path, char *out, size_t bytes, size_t *length);

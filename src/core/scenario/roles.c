@@ -250,7 +250,7 @@ void roles_print(const struct roles *self, const struct command *command,
         nameless.group_count = command->group_count > 0 ? (uint8_t)count : 0;
         command_print_unresolved(&nameless, &selectors, out);
     } else {
-        command_print(command, out);
+        command_print_unresolved(command, &(struct unresolved_args){}, out);
     }
 }
 

@@ -8,6 +8,7 @@
 #include "core/base/reader.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
+#include "core/base/text_lines.h"
 #include "core/election/timers.h"
 #include "core/scenario/condition.h"
 #include "core/scenario/requirement.h"
@@ -104,7 +105,7 @@ static bool read_extra_requirement(struct reader *in, uint32_t line, struct scen
     if (continues && length + 1 < sizeof extra->text)
         extra->text[length++] = ' ';
     return consume_word(in, "demands") &&
-           reader_rest_of_line(in, extra->text + length, sizeof extra->text - length);
+           statement_read_text(in, extra->text + length, sizeof extra->text - length);
 }
 
 /* Reads a header line: `program NAME`, or any other setting. */
@@ -146,11 +147,11 @@ static bool read_untimed(struct reader *in, uint32_t line, bool is_after_timed,
         return read_requirements(in, line, out);
     if (reader_word(in, "needs")) {
         out->needs_line = line;
-        return reader_rest_of_line(in, out->needs, sizeof out->needs);
+        return statement_read_text(in, out->needs, sizeof out->needs);
     }
 
     if (reader_word(in, "suits"))
-        return reader_rest_of_line(in, out->intended_for, sizeof out->intended_for);
+        return statement_read_text(in, out->intended_for, sizeof out->intended_for);
 
     /* Parse a misplaced line too, so that an unknown word is reported as unknown. */
     const struct reader before = *in;
@@ -165,17 +166,11 @@ static bool read_untimed(struct reader *in, uint32_t line, bool is_after_timed,
 
 /* ---- for each X, repeat N -------------------------------------------------------------------- */
 
-/* The unread part of a file.  `line` is the number of the last line read. */
-struct source {
-    const char *at, *end;
-    uint32_t line;
-};
-
 /* Copies a line, replacing each word X with the name of `node` unless that is NODE_NONE.  Columns
  * are preserved. */
 static void substitute_loop_variable(const char *text, size_t size, uint8_t node,
                                      struct text *out) {
-    static const char separators[] = " \t\r|>#";
+    static const char separators[] = " \t|>#";
     for (size_t i = 0; i < size; i++) {
         const bool is_word = (i == 0 || strchr(separators, text[i - 1]) != NULL) &&
                              (i + 1 == size || strchr(separators, text[i + 1]) != NULL);
@@ -207,27 +202,23 @@ static bool read_loop_line(struct reader *in, uint32_t line, uint8_t node, struc
 
 /* Reads one iteration of a loop body, including `done`.  `node` is NODE_NONE for `repeat`.  Returns
  * false if the file ends first. */
-static bool read_loop_body(struct source *source, uint8_t node, struct scenario *out,
+static bool read_loop_body(struct text_lines *source, uint8_t node, struct scenario *out,
                            struct errors *errors) {
-    while (source->at < source->end) {
+    for (struct reader in; reader_next_line(&in, source, NODES_MAX);) {
         struct text filled = text_local(1024);
-        struct reader in;
-        size_t size;
-        const char *text = text_next_line(&source->at, source->end, &size);
-        source->line++;
-
-        substitute_loop_variable(text, size, node, &filled);
+        substitute_loop_variable(source->line, source->length, node, &filled);
         reader_init(&in, filled.data, filled.length, NODES_MAX);
         if (filled.truncated)
             (void)reader_failf(&in, "the line is longer than %zu bytes", filled.capacity - 1);
 
         const bool is_last = consume_word(&in, "done");
-        const bool is_good = is_last ? reader_end(&in)
-                                     : !in.failed && (!reader_has_word(&in) ||
-                                                      read_loop_line(&in, source->line, node, out));
+        const bool is_good =
+            is_last ? reader_end(&in)
+                    : !in.failed &&
+                          (!reader_has_word(&in) || read_loop_line(&in, source->number, node, out));
         if (!is_good) {
             (void)reader_fail(&in);
-            add_error(errors, source->line, in.error.column, in.error.message);
+            add_error(errors, source->number, in.error.column, in.error.message);
         }
         if (is_last)
             return true;
@@ -237,9 +228,9 @@ static bool read_loop_body(struct source *source, uint8_t node, struct scenario 
 }
 
 /* Reads the rest of `for each X`, and appends the loop body once per node. */
-static bool read_for_each(struct reader *in, struct source *source, struct scenario *out,
+static bool read_for_each(struct reader *in, struct text_lines *source, struct scenario *out,
                           struct errors *errors) {
-    const struct source first = *source;
+    const struct text_lines first = *source;
     const int errors_before = errors->count;
     if (!reader_word(in, "each") || !reader_word(in, "X") || !reader_end(in))
         return false;
@@ -247,16 +238,16 @@ static bool read_for_each(struct reader *in, struct source *source, struct scena
     for (uint8_t node = 0; node < NODES_MAX && errors->count == errors_before; node++) {
         *source = first;
         if (!read_loop_body(source, node, out, errors))
-            add_error(errors, first.line, 1, "`for each X` has no matching `done`");
+            add_error(errors, first.number, 1, "`for each X` has no matching `done`");
     }
 
     return true;
 }
 
 /* Reads the rest of `repeat N`, and appends the loop body N times. */
-static bool read_repeat(struct reader *in, struct source *source, struct scenario *out,
+static bool read_repeat(struct reader *in, struct text_lines *source, struct scenario *out,
                         struct errors *errors) {
-    const struct source first = *source;
+    const struct text_lines first = *source;
     const int errors_before = errors->count;
     int64_t times;
     if (!reader_int(in, "a number from 1 to 1000", 1, 1000, &times) || !reader_end(in))
@@ -265,7 +256,7 @@ static bool read_repeat(struct reader *in, struct source *source, struct scenari
     for (; times > 0 && errors->count == errors_before; times--) {
         *source = first;
         if (!read_loop_body(source, NODE_NONE, out, errors))
-            add_error(errors, first.line, 1, "`repeat` has no matching `done`");
+            add_error(errors, first.number, 1, "`repeat` has no matching `done`");
     }
 
     return true;
@@ -412,18 +403,11 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
             *c = '_';
     }
 
-    const bool has_byte_order_mark = length >= 3 && memcmp(bytes, "\xEF\xBB\xBF", 3) == 0;
-    struct source source = { bytes + (has_byte_order_mark ? 3 : 0), bytes + length, 0 };
+    struct text_lines source = text_lines_of(bytes, length);
     bool is_after_timed = false;
-    while (source.at < source.end && errors.count < max) {
-        struct reader in;
-        size_t size;
-        const char *text = text_next_line(&source.at, source.end, &size);
-        const uint32_t line = ++source.line;
-
-        /* Accept the names of all possible nodes, since the command line may change their
-         * number. */
-        reader_init(&in, text, size, NODES_MAX);
+    /* Accept the names of all possible nodes, since the command line may change their number. */
+    for (struct reader in; errors.count < max && reader_next_line(&in, &source, NODES_MAX);) {
+        const uint32_t line = source.number;
         if (!in.failed && !reader_has_word(&in))
             continue;
 

@@ -5,6 +5,7 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "core/base/free_text.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/require.h"
@@ -14,6 +15,7 @@
 #include "core/election/timers.h"
 #include "core/scenario/anchor.h"
 #include "core/scenario/condition.h"
+#include "core/scenario/one_liner.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/setting.h"
 #include "core/scenario/subject_scenario.h"
@@ -142,6 +144,22 @@ static bool is_followed_by_nodes(const struct reader *in) {
 
 /* ---- reading and printing -------------------------------------------------------------------- */
 
+bool statement_read_text(struct reader *in, char *out, size_t bytes) {
+    const size_t start = in->word_start;
+    return free_text_read(in, out, bytes) && !one_liner_reject_in_text(in, start, false);
+}
+
+static bool read_command(struct reader *in, struct statement *out) {
+    const size_t keyword_end = in->word_end;
+    if (!command_read(in, &out->command, &out->selectors))
+        return false;
+    if (out->command.kind != COMMAND_NOTE)
+        return true;
+
+    const size_t blanks = text_blanks_length(in->text + keyword_end, in->text + in->length);
+    return !one_liner_reject_in_text(in, keyword_end + blanks, true);
+}
+
 /* Reads what follows the keyword of a statement, whose kind is in out->kind already.  A `wait` that
  * is followed by `key` becomes STATEMENT_KEY.  Returns false on a syntax error. */
 static bool read_arguments(struct reader *in, struct statement *out) {
@@ -158,20 +176,21 @@ static bool read_arguments(struct reader *in, struct statement *out) {
         return out->condition.has_default_duration ||
                reader_symbolic_duration(in, &out->condition.duration);
     case STATEMENT_SAY:
-        return !reader_has_word(in) || reader_rest_of_line(in, text, NOTE_BYTES);
+        reader_begin_text(in);
+        return !reader_has_word(in) || statement_read_text(in, text, NOTE_BYTES);
     case STATEMENT_ASK:
-        return command_read(in, &out->command, &out->selectors);
+        return read_command(in, out);
     case STATEMENT_WAIT:
         if (!reader_word(in, "key"))
             return condition_read(in, CONDITION_IN_WAIT, &out->condition);
         out->kind = STATEMENT_KEY;
         if (reader_has_word(in))
-            return reader_rest_of_line(in, text, NOTE_BYTES);
+            return statement_read_text(in, text, NOTE_BYTES);
         text_copy(text, NOTE_BYTES, "Enter");
         return true;
     case STATEMENT_CHOICE:
     case STATEMENT_HIDE:
-        return reader_rest_of_line(in, text, NOTE_BYTES);
+        return statement_read_text(in, text, NOTE_BYTES);
     case STATEMENT_RIDDLE:
         return condition_read(in, CONDITION_IN_WAIT, &out->condition);
     case STATEMENT_ANSWER:
@@ -192,7 +211,7 @@ static bool read_arguments(struct reader *in, struct statement *out) {
 bool statement_read(struct reader *in, struct statement *out) {
     memset(out, 0, sizeof *out);
 
-    bool is_ok = command_read(in, &out->command, &out->selectors);
+    bool is_ok = read_command(in, out);
     for (unsigned kind = STATEMENT_EXPECT; kind < STATEMENT_KIND_COUNT && !is_ok; kind++) {
         /* `wait key` is read as a `wait`, and distinguished by its arguments. */
         if (kind == STATEMENT_KEY || !reader_word(in, keywords[kind]))

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/base/free_text.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/removed_words.h"
@@ -19,6 +20,8 @@ const struct command_info command_info[] = { COMMANDS(X) };
 #define X(symbol, listed, word, help) word,
 static const char *const selector_names[] = { SELECTORS(X) };
 #undef X
+
+#define NOTE_PREFIX "note "
 
 const struct note_info note_info[] = {
     [NOTE_PLAIN] = { "note", "note " },          [NOTE_WARNING] = { "warning", "warning: " },
@@ -134,7 +137,12 @@ void command_print_nodes(const struct command *command, const struct unresolved_
 }
 
 void command_print(const struct command *command, struct text *out) {
-    command_print_unresolved(command, &(struct unresolved_args){}, out);
+    if (command->kind == COMMAND_NOTE) {
+        text_append(out, NOTE_PREFIX);
+        text_append(out, command->note);
+    } else {
+        command_print_unresolved(command, &(struct unresolved_args){}, out);
+    }
 }
 
 void command_print_unresolved(const struct command *command,
@@ -183,9 +191,11 @@ void command_print_unresolved(const struct command *command,
     if (shape == SHAPE_PERCENT)
         text_appendf(out, " %s", short_decimal(command->ppm, PPM_PER_ONE / 100).data);
 
-    if (shape == SHAPE_MESSAGE || shape == SHAPE_TEXT) {
+    if (shape == SHAPE_TEXT)
+        free_text_append_note(command->note, out);
+    if (shape == SHAPE_MESSAGE) {
         text_append_char(out, ' ');
-        text_append(out, shape == SHAPE_MESSAGE ? command->body : command->note);
+        text_append(out, command->body);
     }
 
     /* The link comes last, unless the command applies to all links.  Each end is a node, or
@@ -363,6 +373,15 @@ static bool read_drift(struct reader *in, int32_t *out_ppm) {
     return true;
 }
 
+static bool read_note(struct reader *in, struct command *out) {
+    char note[NOTE_BYTES];
+    if (!free_text_read_note(in, note, sizeof note))
+        return false;
+
+    *out = command_note(NOTE_PLAIN, note);
+    return true;
+}
+
 static const struct removed_word removed_after_unplug[] = {
     { "ifdown", .instead = "use `unplug` without it" },
     {},
@@ -384,7 +403,7 @@ static bool read_arguments(struct reader *in, struct command *out,
     case SHAPE_PERCENT:
         return reader_percent(in, &out->ppm) && read_link(in, out, unresolved);
     case SHAPE_TEXT:
-        return reader_rest_of_line(in, out->note, sizeof out->note);
+        return read_note(in, out);
     case SHAPE_MESSAGE:
         return node_list_read(in, 0, unresolved, &out->nodes) &&
                reader_json_message(in, out->body, sizeof out->body);
@@ -456,6 +475,11 @@ bool command_read(struct reader *in, struct command *out, struct unresolved_args
 }
 
 bool command_parse(const char *string, uint8_t nodes, struct command *out) {
+    if (text_starts_with(string, NOTE_PREFIX)) {
+        *out = command_note(NOTE_PLAIN, string + strlen(NOTE_PREFIX));
+        return true;
+    }
+
     struct reader in;
     reader_init(&in, string, strlen(string), nodes);
     return command_read(&in, out, NULL) && reader_end(&in);
@@ -469,10 +493,11 @@ void command_describe(const struct command *command, struct text *out) {
 }
 
 struct command command_note(enum note_kind kind, const char *text) {
-    struct command command = {
-        .kind = COMMAND_NOTE, .note_kind = (uint8_t)kind, .from = NODE_NONE, .to = NODE_NONE
-    };
-    struct text note = text_init(command.note, sizeof command.note);
-    text_append_n(&note, text, strcspn(text, "#"));
+    struct command command;
+    memset(&command, 0, sizeof command); /* so that equal commands are equal bytes */
+    command.kind = COMMAND_NOTE;
+    command.note_kind = (uint8_t)kind;
+    command.from = command.to = NODE_NONE;
+    (void)text_format(command.note, sizeof command.note, "%s", text);
     return command;
 }

@@ -14,13 +14,13 @@
 #include "core/election/elect.h"
 #include "core/scenario/anchor.h"
 #include "core/scenario/batch.h"
+#include "core/scenario/one_liner.h"
 #include "core/scenario/scenario.h"
 #include "core/trace/header.h"
 #include "core/trace/node_names.h"
 #include "core/trace/state.h"
 #include "runtime/io/writer.h"
 #include "runtime/session/control_socket.h"
-#include "runtime/session/setup.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/memory.h"
 
@@ -150,21 +150,21 @@ static void start_batch(struct control *self, struct caller *caller,
     caller->stage = CALLER_WAITING;
 }
 
-/* Handles the request in text[0..length), which is followed by a NUL. */
-static void handle_request(struct control *self, struct caller *caller, char *text, size_t length,
-                           int64_t now_us) {
+static void handle_request(struct control *self, struct caller *caller, const char *request,
+                           size_t length, int64_t now_us) {
     struct scenario *scenario = xmalloc(sizeof *scenario);
     struct statement_error error;
     struct text message = text_local(400);
 
-    length = setup_split_one_liner(text, length);
-    text[length] = '\0';
-    if (scenario_parse(text, length, "", scenario, &error, 1) > 0 ||
+    const size_t capacity = one_liner_split_bytes(length);
+    struct text lines = text_init(xmalloc(capacity), capacity);
+    one_liner_split(request, length, &lines);
+    if (scenario_parse(lines.data, lines.length, "", scenario, &error, 1) > 0 ||
         !batch_validate(scenario, &self->monitor->header, self->is_read_only, &error) ||
         !batch_check_store(scenario, &self->monitor->state, &error) ||
         !scenario_check_restores(scenario, &self->monitor->header, self->monitor->state.backed_up,
                                  &error)) {
-        describe_error(text, length, &error, &message);
+        describe_error(lines.data, lines.length, &error, &message);
         reply(self, caller, now_us, EXIT_USAGE, message.data);
     } else if (scenario->count == 0) {
         reply(self, caller, now_us, EXIT_PASS, NULL);
@@ -172,6 +172,7 @@ static void handle_request(struct control *self, struct caller *caller, char *te
         start_batch(self, caller, scenario, now_us);
     }
 
+    free(lines.data);
     free(scenario);
 }
 

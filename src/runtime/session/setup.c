@@ -1,8 +1,6 @@
 /* Reads and parses scenarios, and rejects what an untrusted scenario file may not choose. */
 #include "runtime/session/setup.h"
 
-#include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -13,22 +11,21 @@
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
+#include "core/base/text_lines.h"
 #include "core/base/time.h"
+#include "core/scenario/one_liner.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
-#include "runtime/io/lines.h"
 #include "runtime/io/print.h"
 #include "runtime/io/file_type.h"
+#include "runtime/io/text_file.h"
 #include "runtime/session/catalog.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/threads/memory.h"
-#include "runtime/threads/waiting.h"
 
 enum { SCENARIO_BYTES_MAX = 1 << 20 };
-/* One byte more than a scenario may have, so that parse() notices a longer one. */
-enum { LOADED_BYTES = SCENARIO_BYTES_MAX + 1 };
 
 /* Returns true if the settings run only the built-in election or an example program.  A scenario
  * file is untrusted, and may not choose a command, an argument or another subject. */
@@ -52,8 +49,10 @@ static void check_only_builtins(const struct scenario *scenario, struct diagnost
 
 /* Returns a description of the text if it is a trace or JSON results, otherwise NULL. */
 static const char *detect_non_scenario(const char *bytes, size_t length) {
+    struct text_lines lines = text_lines_of(bytes, length);
     struct text start = text_local(32);
-    text_append_n(&start, bytes, length);
+    if (text_lines_next(&lines))
+        text_append_n(&start, lines.line, lines.length);
 
     if (text_starts_with(start.data, TRACE_BEGIN))
         return "a trace";
@@ -73,13 +72,6 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
         diagnostics_add(diagnostics, EXIT_USAGE, 0, 0,
                         text_temp("%s is %s, not a scenario; read it with `ringleader explain`",
                                   text_excerpt(diagnostics->source, 300), other));
-        return NULL;
-    }
-
-    if (length > SCENARIO_BYTES_MAX) {
-        diagnostics_add(diagnostics, EXIT_USAGE, 0, 0,
-                        text_temp("%s is larger than %d bytes",
-                                  text_excerpt(diagnostics->source, 300), SCENARIO_BYTES_MAX));
         return NULL;
     }
 
@@ -112,20 +104,16 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
     return NULL;
 }
 
-size_t setup_split_one_liner(char *bytes, size_t length) {
-    if (length == 0 || length > SCENARIO_BYTES_MAX || memchr(bytes, '\n', length - 1) != NULL)
-        return length;
+/* Like parse(), for a text that may be a one-liner. */
+static struct scenario *parse_typed(const char *bytes, size_t length,
+                                    struct diagnostics *diagnostics) {
+    const size_t capacity = one_liner_split_bytes(length);
+    struct text lines = text_init(xmalloc(capacity), capacity);
+    one_liner_split(bytes, length, &lines);
 
-    size_t new_length = 0;
-    for (size_t i = 0; i < length; i++) {
-        if (bytes[i] == '\\' && i + 1 < length && bytes[i + 1] == ';')
-            i++;
-        else if (bytes[i] == ';')
-            bytes[i] = '\n';
-        bytes[new_length++] = bytes[i];
-    }
-
-    return new_length;
+    struct scenario *scenario = parse(lines.data, lines.length, diagnostics);
+    free(lines.data);
+    return scenario;
 }
 
 bool setup_is_readable_file(const char *path) {
@@ -133,31 +121,14 @@ bool setup_is_readable_file(const char *path) {
     return stat(path, &status) == 0 && !S_ISDIR(status.st_mode) && access(path, R_OK) == 0;
 }
 
-int setup_read_file(const char *path, char *out, size_t bytes, size_t *length) {
-    struct wait_handle waiting = lines_begin_waiting(path);
-    FILE *file = text_equal(path, "-") ? stdin : fopen(path, "re");
-    *length = file != NULL ? fread(out, 1, bytes, file) : 0;
-    const int error = file == NULL || ferror(file) ? errno : 0;
-    waiting_end(&waiting);
-    if (file != NULL && file != stdin)
-        fclose(file);
-
-    errno = error; /* NOLINT(clang-analyzer-unix.Stream): only stdin stays open */
-    if (error == 0)
-        return EXIT_PASS;
-    return error == ENOENT || error == EISDIR || error == ENOTDIR ? EXIT_USAGE : EXIT_ENVIRONMENT;
-}
-
-static void add_read_error(const char *path, int code, struct diagnostics *diagnostics) {
-    const char *reason = strerror(errno);
-
+static void add_read_error(const char *path, enum err err, const struct err_info *info,
+                           struct diagnostics *diagnostics) {
     const char *names[100];
     int count = 0;
     for (; count < builtin_count && count < 100; count++)
         names[count] = builtins[count].name;
-    diagnostics_add(diagnostics, code, 0, 0,
-                    text_temp("cannot read %s: %s%s", text_excerpt(path, 300), reason,
-                              did_you_mean(path, names, count).data));
+    diagnostics_add(diagnostics, err_exit_code(err), 0, 0,
+                    text_temp("%s%s", info->text, did_you_mean(path, names, count).data));
 }
 
 struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
@@ -169,17 +140,19 @@ struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
     if (listed != NULL && !setup_is_readable_file(path))
         return parse(listed->contents, listed->length, diagnostics);
 
-    char *loaded = xmalloc(LOADED_BYTES);
-
+    char *loaded = xmalloc(SCENARIO_BYTES_MAX + 1);
     struct scenario *scenario = NULL;
+    struct err_info info;
     size_t length;
-    const int code = setup_read_file(path, loaded, LOADED_BYTES, &length);
-    if (text_equal(path, "-"))
-        length = setup_split_one_liner(loaded, length);
-    if (code == EXIT_PASS)
-        scenario = parse(loaded, length, diagnostics);
+    const enum err err = text_file_read(path, loaded, SCENARIO_BYTES_MAX + 1, &length, &info);
+
+    /* A trace is named as such, however large it is. */
+    if (err != ERR_NONE && detect_non_scenario(loaded, length) == NULL)
+        add_read_error(path, err, &info, diagnostics);
+    else if (text_equal(path, "-"))
+        scenario = parse_typed(loaded, length, diagnostics);
     else
-        add_read_error(path, code, diagnostics);
+        scenario = parse(loaded, length, diagnostics);
 
     free(loaded);
     return scenario;
@@ -197,12 +170,5 @@ struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagno
 
 struct scenario *setup_load_inline(const char *lines, struct diagnostics *diagnostics) {
     diagnostics_init(diagnostics, INLINE_SCENARIO_SOURCE);
-    char *loaded = xmalloc(LOADED_BYTES);
-
-    const size_t length = strnlen(lines, LOADED_BYTES);
-    memcpy(loaded, lines, length);
-
-    struct scenario *scenario = parse(loaded, setup_split_one_liner(loaded, length), diagnostics);
-    free(loaded);
-    return scenario;
+    return parse_typed(lines, strlen(lines), diagnostics);
 }

@@ -194,9 +194,13 @@ TEST(a_wrong_node_or_link_is_reported_at_its_column) {
 TEST(a_wrong_amount_is_reported_with_its_range) {
     SCRIPT(reprint,
            "delay          => 6: " ENDS "a duration such as 200ms or 1.5s\n"
-           "delay 40       => 7: `40` needs a unit: us, ms, s or m\n"
+           "delay 40       => 7: `40` needs a unit: us, ms, s, m or h\n"
            "delay -4       => 7: `-4` is not a duration: it cannot be negative\n"
-           "delay 4h       => 7: expected a duration such as 200ms or 1.5s, not `4h`\n"
+           "delay 4w       => 7: expected a duration such as 200ms or 1.5s, not `4w`\n"
+           "delay 1,5s     => 7: `1,5s`: a number has no decimal comma[...]\n"
+           "drift A -1,5%  => 9: `-1,5%`: a number has no decimal comma[...]\n"
+           "clock A +1,5h  => 9: `+1,5h`: a number has no decimal comma[...]\n"
+           "loss 0,5       => 6: `0,5`: a number has no decimal comma[...]\n"
            "delay 4p       => 7: expected a duration such as 200ms or 1.5s, not `4p`\n"
            "delay 1000.1P  => 7: too long: expected at most 1000 times a timer\n"
            "delay 1000001s => 7: too long: expected at most 1000000s\n"
@@ -245,7 +249,7 @@ TEST(bad_utf8_control_characters_and_bad_json_are_rejected) {
                     "note \xE2\x82 => 6: not UTF-8: byte 0xe2\n"
                     "note \x1B[2J => 6: invalid control character: \\u001b\n"
                     "note \xC2\x9B => 6: invalid control character: \\u009b\n"
-                    "note a\rb => 7: invalid control character: \\u000d\n"
+                    "note a\rb => 7: a carriage return within a line[...]\n"
                     "tell A {\"type\":\"x\",} => 20: invalid JSON: unexpected `}`\n"
                     "tell A {\"type\":\"x\" => 19: invalid JSON: unexpected end of line\n"
                     "tell A {\"type\":\"x\"} B => 21: invalid JSON: unexpected `B`\n"
@@ -253,12 +257,12 @@ TEST(bad_utf8_control_characters_and_bad_json_are_rejected) {
                     "tell A {\"type\":3} => 8: the message needs a \"type\", such as [...]\n");
 }
 
-TEST(a_long_note_is_rejected_and_a_long_word_is_quoted_in_part) {
+TEST(a_long_narration_is_rejected_and_a_long_word_is_quoted_in_part) {
     static char x[5000];
     struct text out = text_local(STATEMENT_MESSAGE_BYTES + 9);
     memset(x, 'x', sizeof x - 1);
     is_canonical(text_temp("note %.175s", x));
-    SCRIPT(reprint, text_temp("note %.176s => 6: [...]: expected at most 175 bytes, not 176", x));
+    SCRIPT(reprint, text_temp("say %.176s => 5: [...]: expected at most 175 bytes, not 176", x));
     reprint(x, &out);
     EXPECT_TEXT(out.data, text_temp("[...], not `%.40s...`", x));
 }
@@ -610,7 +614,7 @@ TEST(expect_wait_and_breakpoints_give_the_same_errors) {
         "A leeds     => 3: unknown word `leeds`; did you mean `leads`? expected `leads`\n"
         "leader in x => 11: expected " ANY_SELECTOR ", not `x`\n"
         "lease 200ms => 7: expected `<`, not `200ms`\n"
-        "lease < 200 => 9: `200` needs a unit: us, ms, s or m\n"
+        "lease < 200 => 9: `200` needs a unit: us, ms, s, m or h\n"
         "term 0      => 6: [...], all or a term from 1 to 4294967295, not `0`\n"
         "term A 3    => 8: expected a node (A to E) or `>=`, not `3`\n"
         "role A the boss => 8: expected one of a node (A to E), follower, pre-candidate, leader, "
@@ -729,7 +733,7 @@ TEST(a_bad_setting_is_reported_with_line_and_column) {
         "engine check   => 1:8: expected `threads` or `sim`, not `check`\n"
         "seed x         => 1:6: expected a number, decimal or 0x..., not `x`\n"
         "hop 0          => 1:5: a timer must be longer than 0\n"
-        "hop 5          => 1:5: `5` needs a unit: us, ms, s or m\n"
+        "hop 5          => 1:5: `5` needs a unit: us, ms, s, m or h\n"
         "drift -1       => 1:7: expected a number of ppm from 0 to 500000, not `-1`\n"
         "ring A         => 1:7: " ENDS "a node (A to J)\n"
         "voters         => 1:7: " ENDS "a node (A to J)\n"
@@ -745,16 +749,15 @@ TEST(a_bad_timed_line_is_reported_with_line_and_column) {
     SCRIPT(file, "kil A            => 1:1: [...] did you mean `kill`? [...]\n"
                  "kill A;hael      => 2:1: [...] did you mean `heal`? [...]\n"
                  "0s  kil A        => 1:5: [...] did you mean `kill`? expected " ALL_WORDS "\n"
-                 "5 kill A         => 1:1: `5` needs a unit: us, ms, s or m\n"
-                 "+5 kill A        => 1:1: `+5` needs a unit: us, ms, s or m\n"
+                 "5 kill A         => 1:1: `5` needs a unit: us, ms, s, m or h\n"
+                 "+5 kill A        => 1:1: `+5` needs a unit: us, ms, s, m or h\n"
                  "+ 5s kill A      => 1:1: expected a time such as 2s or +200ms, not `+`\n"
                  "-5s kill A       => 1:1: expected a time such as 2s or +200ms, not `-5s`\n"
                  "2000000s kill A  => 1:1: too long: expected at most 1000000s\n"
                  "1s end;2s kill A => 2:1: nothing can come after `end`\n"
                  "nodes 3 # é \x80 => 1:13: not UTF-8: byte 0x80\n"
                  "0s note \x07     => 1:9: invalid control character: \\u0007\n");
-    EXPECT_TEXT(reprinted("nodes 3\n0s kill A\0B", 19, ""),
-                "2:10: invalid control character: \\u0000");
+    EXPECT_TEXT(reprinted("nodes 3\n0s kill A\0B", 19, ""), "2:10: not UTF-8: byte 0x00");
 }
 
 TEST(for_each_is_expanded_for_all_nodes_and_a_run_gets_only_its_own_lines) {

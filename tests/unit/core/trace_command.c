@@ -65,14 +65,15 @@ TEST(an_invalid_command_is_rejected) {
     }
 }
 
-TEST(a_note_is_retained_up_to_its_limit_and_rejected_beyond) {
+TEST(a_note_is_retained_up_to_its_limit_and_shortened_beyond) {
     struct command command;
     char text[NOTE_BYTES + 16] = "note ";
     memset(text + 5, 'x', NOTE_BYTES - 1);
     assert_true(command_parse(text, 3, &command));
     assert_int_equal(strlen(command.note), NOTE_BYTES - 1);
     text[5 + NOTE_BYTES - 1] = 'x';
-    assert_false(command_parse(text, 3, &command));
+    assert_true(command_parse(text, 3, &command));
+    EXPECT_TEXT(command.note, "x[...]x...");
 }
 
 TEST(equal_commands_are_equal_bytes) {
