@@ -33,6 +33,7 @@
 #include "runtime/io/builtin.h"
 #include "runtime/io/print.h"
 #include "runtime/session/catalog.h"
+#include "runtime/session/script_check.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"
 #include "tui/tui_options.h"
@@ -156,6 +157,10 @@ static enum err reject_value(const struct option_row *row, const char *text,
     const char *choices[OPTION_CHOICES_MAX];
     const int count = option_row_get_choices(row, choices);
     struct text expected = text_local(500);
+    if (count == 0 && text_has_decimal_comma(text, strlen(text)))
+        return err_describe(info, ERR_USAGE, "%s%s: `%s`: " NO_DECIMAL_COMMA,
+                            option_row_prefix(row), row->name, text_excerpt(text, 60));
+
     if (count > 0) {
         option_row_append_choices(row, &expected);
     } else if (row->type == TAKES_DURATION) {
@@ -234,8 +239,12 @@ static enum err store_value(struct options *self, const struct option_row *row, 
 
     struct statement_error error;
     if (row->type == TAKES_SETTING) {
-        if (settings_set(&self->settings, (enum setting)row->min, text, &error))
-            return ERR_NONE;
+        const enum setting_type type = setting_info_of((enum setting)row->min)->type;
+        const bool is_command = type == VALUE_COMMAND || type == VALUE_COMMANDS;
+        struct text quoted = text_local(2 * PROGRAM_BYTES);
+        const char *setting = is_command ? script_quote_if_path(text, &quoted) : text;
+        if (settings_set(&self->settings, (enum setting)row->min, setting, &error))
+            return is_command ? script_check_command(setting, info) : ERR_NONE;
 
         const bool is_single_node =
             row->min == SETTING_NODES && text_equal(text, "1") && self->program != NULL;
@@ -404,12 +413,14 @@ static bool takes_list(const struct option_row *row) {
 }
 
 /* Terminates the first item, and returns the rest or NULL.  A list value contains commas, so it
- * extends to the next setting name, as in "voters=A,B,hop=2ms". */
+ * extends to the next setting name, as in "voters=A,B,hop=2ms".  No name begins with a digit, so
+ * a decimal comma stays in its value, whose error names it. */
 static char *split_item(const struct subcommand *command, char *items) {
     const struct option_row *row = row_of_item(command, items);
     char *comma = strchr(items, ',');
-    while (comma != NULL && row != NULL && takes_list(row) &&
-           row_of_item(command, comma + 1) == NULL)
+    while (comma != NULL && row != NULL &&
+           (takes_list(row) ? row_of_item(command, comma + 1) == NULL
+                            : comma[1] >= '0' && comma[1] <= '9'))
         comma = strchr(comma + 1, ',');
     if (comma == NULL)
         return NULL;
@@ -554,6 +565,8 @@ static enum err set_program(struct options *self, char *const *arguments, int co
     self->program = arguments;
     if (!settings_set(&self->settings, SETTING_PROGRAM, command.data, &error))
         return err_describe(info, ERR_USAGE, "--: %s", error.message);
+    if (script_check_command(command.data, info) != ERR_NONE)
+        return ERR_USAGE;
 
     return check_entry_options(arguments, count, info);
 }

@@ -2,49 +2,47 @@
 #include "cli/subject_unavailable.h"
 
 #include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "core/base/error.h"
 #include "core/base/text.h"
+#include "core/base/text_lines.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 #include "core/trace/subject.h"
 #include "core/trace/subject_trace.h"
 #include "runtime/io/builtin.h"
-#include "runtime/io/lines.h"
+#include "runtime/io/text_file.h"
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/subject_session.h"
+#include "runtime/threads/memory.h"
 
-enum { SOURCE_LINE_BYTES = 65536 }; /* a longer line ends the search */
+enum { SOURCE_BYTES_MAX = 256 << 10 }; /* the rest of a file is not searched */
 
 enum file_class { FILES_NONE, FILES_PLAIN, FILES_ADAPTER };
 
 /* Returns true if the file's header marks it as an adapter (assets/manual/embedded.md). */
 static bool is_adapter(const char *path) {
-    static const char mark[] = "# system:";
-    struct lines file;
-    struct err_info ignored;
-    enum err err = lines_open(&file, path, SOURCE_LINE_BYTES, &ignored);
-    bool found = false;
-    for (size_t bytes = 1; err == ERR_NONE && bytes > 0 && !found;) {
-        const char *line;
-        err = lines_next(&file, &line, &bytes, &ignored);
-        found = err == ERR_NONE && bytes >= strlen(mark) && memcmp(line, mark, strlen(mark)) == 0;
-    }
+    char *text = xmalloc(SOURCE_BYTES_MAX + 1);
+    size_t length;
+    (void)text_file_read_regular(path, text, SOURCE_BYTES_MAX + 1, &length, &(struct err_info){});
 
-    lines_close(&file);
+    bool found = false;
+    for (struct text_lines lines = text_lines_of(text, length); !found && text_lines_next(&lines);)
+        found = lines.line[0] == '#' && text_lines_comment_value(&lines, "system") != NULL;
+
+    free(text);
     return found;
 }
 
 static enum file_class classify_files(const char *command) {
     enum file_class found = FILES_NONE;
-    for (const char *at = command; *at != '\0'; at += strspn(at, " ")) {
-        const size_t length = strcspn(at, " ");
+    for (const char *at = command; *at != '\0';) {
         struct text word = text_local_exact(PATH_MAX);
         struct stat status;
-        text_append_n(&word, at, length);
-        at += length;
+        at = text_read_shell_word(at, &word, &(bool){ true });
 
         if (word.truncated || stat(word.data, &status) != 0 || !S_ISREG(status.st_mode))
             continue;
@@ -67,7 +65,9 @@ static bool matches(const struct settings *settings) {
     if (file_class != FILES_NONE)
         return file_class == FILES_ADAPTER;
 
-    return command[strcspn(command, " /")] != '/';
+    struct text program = text_local(PATH_MAX);
+    (void)text_read_shell_word(command, &program, &(bool){ true });
+    return strchr(program.data, '/') == NULL;
 }
 
 static void reject_command(struct run_draft *draft) {

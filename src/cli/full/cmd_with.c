@@ -40,6 +40,7 @@
 #include "runtime/session/diagnostics.h"
 #include "runtime/session/programs.h"
 #include "runtime/session/run_header.h"
+#include "runtime/session/script_check.h"
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
 #include "systems/node/container.h"
@@ -75,11 +76,14 @@ static int make_header(const struct options *options, struct trace_header *out) 
     struct settings settings = options->settings;
     struct statement_error error;
     struct err_info info;
-    const char *system = options->operand_count > 0 ? options->operands[0] : NULL;
+    struct text quoted = text_local(2 * PROGRAM_BYTES);
+    const char *system =
+        options->operand_count > 0 ? script_quote_if_path(options->operands[0], &quoted) : NULL;
     if (!settings_set(&settings, SETTING_CLIENT, "none", &error) ||
         (system != NULL && !settings_set(&settings, SETTING_PROGRAM, system, &error)))
         return diagnostics_usage_error("with: %s", error.message);
-    if (system == NULL && stores_run_alone(&settings, &info) != ERR_NONE)
+    if ((system == NULL ? stores_run_alone(&settings, &info)
+                        : script_check_command(system, &info)) != ERR_NONE)
         return diagnostics_usage_error("with: %s", info.text);
     if (!systems_match(&settings.programs))
         return diagnostics_usage_error(

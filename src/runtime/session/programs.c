@@ -24,9 +24,11 @@
 #include "runtime/io/builtin.h"
 #include "runtime/io/output.h"
 #include "runtime/io/print.h"
+#include "runtime/io/text_file.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/process.h"
 #include "runtime/session/catalog.h"
+#include "runtime/session/script_check.h"
 
 struct launcher programs_launcher;
 
@@ -66,22 +68,22 @@ bool programs_is_on_path(const char *word) {
     return false;
 }
 
-/* Copies the first word of a shell command to `word`.  Returns true if it is a plain program name,
- * and false if it is empty or shell syntax. */
-static bool parse_program_name(const char *command, char word[PATH_MAX]) {
+/* Copies the first word of a shell command to `word`, without its quotes.  Returns the rest of the
+ * command if it is a plain program name, and NULL if it is empty or shell syntax. */
+static const char *parse_program_name(const char *command, char word[PATH_MAX]) {
     static const char *const shell_builtins[] = { "cd",    "exec", "export", "if",   "while",
                                                   "for",   ".",    ":",      "eval", "ulimit",
                                                   "umask", "set",  "trap",   "case" };
     struct text text = text_init(word, PATH_MAX);
-    command += strspn(command, " \t\n");
-    text_append_n(&text, command, strcspn(command, " \t\n"));
+    bool is_literal = true;
+    const char *rest = text_read_shell_word(command, &text, &is_literal);
 
     for (size_t i = 0; i < COUNT_OF(shell_builtins); i++) {
         if (text_equal(word, shell_builtins[i]))
-            return false;
+            return NULL;
     }
 
-    return text.length > 0 && !text.truncated && strpbrk(word, "'\"\\$`=(){};&|<>*?[~!#") == NULL;
+    return text.length > 0 && !text.truncated && is_literal ? rest : NULL;
 }
 
 /* Returns true if an example program is written in C, which a dot in its name indicates.  The
@@ -118,14 +120,12 @@ static enum err check_file(const char *path, struct err_info *info) {
             path);
 
     /* Without "#!" the shell would run a Python file as its own script. */
-    FILE *file = is_python(path) ? fopen(path, "re") : NULL;
-    if (file == NULL)
-        return ERR_NONE;
-
-    char begin[3];
-    const bool shebang = fgets(begin, sizeof begin, file) != NULL && text_equal(begin, "#!");
-    fclose(file);
-    if (shebang)
+    char begin[sizeof "#!"];
+    size_t length;
+    if (!is_python(path) ||
+        text_file_read_regular(path, begin, sizeof begin, &length, &(struct err_info){}) ==
+            ERR_READ ||
+        text_equal(begin, "#!"))
         return ERR_NONE;
 
     return err_describe(info, ERR_USAGE,
@@ -180,16 +180,18 @@ enum err programs_check_command(const char *command, struct err_info *info) {
                             tool);
     }
 
-    if (reject_bare_server(command, info) != ERR_NONE)
+    if (reject_bare_server(command, info) != ERR_NONE ||
+        script_check_command(command, info) != ERR_NONE)
         return ERR_USAGE;
-    if (!parse_program_name(command, word))
+
+    const char *script = parse_program_name(command, word);
+    if (script == NULL)
         return ERR_NONE;
     if (strchr(word, '/') != NULL)
         return check_file(word, info);
     if (programs_is_on_path(word)) { /* in `python3 raft.py` the script may be missing */
-        const char *script = strstr(command, word) + strlen(word);
-
-        const bool python = text_starts_with(word, "python") && parse_program_name(script, word);
+        const bool python =
+            text_starts_with(word, "python") && parse_program_name(script, word) != NULL;
         if (!python || !is_python(word) || access(word, F_OK) == 0)
             return ERR_NONE;
         return file_error(word, info);
@@ -303,8 +305,8 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
     const struct builtin *program = example_program_find(effective);
     if (program == NULL) { /* a simple command replaces the shell that starts it */
         char word[PATH_MAX];
-        const bool simple =
-            parse_program_name(effective, word) && strpbrk(effective, ";&|<>()`$\n") == NULL;
+        const bool simple = parse_program_name(effective, word) != NULL &&
+                            strpbrk(effective, ";&|<>()`$\n") == NULL;
         ENSURE(text_format_exact(command, PROGRAM_COMMAND_BYTES, "%s%s", simple ? "exec " : "",
                                  effective));
         return ERR_NONE;

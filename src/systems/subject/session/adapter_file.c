@@ -1,25 +1,24 @@
 /* Finds, loads and calls the adapter of a real system or store. */
 #include "systems/subject/session/adapter_file.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
-#include "core/base/removed_words.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
+#include "core/base/text_lines.h"
 #include "core/base/time.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 #include "core/trace/node_names.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/print.h"
+#include "runtime/io/text_file.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/process.h"
 #include "runtime/session/known_secrets.h"
@@ -28,6 +27,8 @@
 #include "runtime/threads/waiting.h"
 #include "systems/adapters.h"
 #include "systems/node/scoped_options.h"
+#include "systems/subject/session/adapter_metadata.h"
+#include "systems/subject/session/settings.h"
 #include "systems/subject/trace/system_setup.h"
 #include "systems/subject/session/adapter_reference.h"
 #include "systems/subject/session/config_files.h"
@@ -40,7 +41,7 @@
 
 #define VERB_TIMEOUT_NS (60 * NS_PER_S) /* for verbs that run outside the sandboxes */
 #define PYTHON_DIR "python"             /* in package_dir() */
-enum { SOURCE_BYTES_MAX = 256 << 10, VERB_OUTPUT_BYTES_MAX = 4 << 20 };
+enum { VERB_OUTPUT_BYTES_MAX = 4 << 20 };
 enum { INSTALL_BYTES = 256 }; /* the command must fit into an error message */
 
 /* ---- lookup ---- */
@@ -83,32 +84,12 @@ enum err adapter_file_copy_value(const struct adapter_file *file, const char *ke
                : reject_length(file, key, bytes, info);
 }
 
-void adapter_file_warn_misspelled_keys(const struct adapter_file *file) {
-    /* Only warn, because the line may be an ordinary comment. */
+void adapter_file_print_warnings(const struct adapter_file *file) {
     static bool has_warned;
-    if (has_warned || file->is_class)
-        return;
-
-    has_warned = true;
-    for (const char *at = file->metadata; *at != '\0'; at += strlen(at) + 1) {
-        const char *word = at + strlen("# ");
-        const size_t length = strcspn(word, ": ");
-        struct text typed = text_local(40);
-        text_append_n(&typed, word, length);
-
-        const char *suggestion = adapter_closest_key(typed.data);
-        if (word[length] == ':' && suggestion != NULL &&
-            adapter_file_value(file, suggestion)[0] == '\0' && !text_equal(typed.data, suggestion))
-            print(stderr, "ringleader: warning: `# %s:` is only a comment; did you mean `# %s:`?\n",
-                  typed.data, suggestion);
-    }
-
-    const char *user = adapter_file_value(file, "user");
-    if (user[0] != '\0' && !text_starts_with(user, "root"))
-        print(
-            stderr,
-            "ringleader: warning: `# user: %s` is only a comment; the only valid value is `root`\n",
-            user);
+    struct text_lines lines = text_lines_of(file->warnings, strlen(file->warnings));
+    while (!has_warned && text_lines_next(&lines))
+        print(stderr, "ringleader: warning: %.*s\n", (int)lines.length, lines.line);
+    has_warned |= lines.number > 0;
 }
 
 void adapter_file_from_builtin(const struct builtin *builtin, const char *command,
@@ -120,32 +101,28 @@ void adapter_file_from_builtin(const struct builtin *builtin, const char *comman
                                   .options = command + strcspn(command, " ") };
 }
 
-/* Reads a regular file into `out`, and prepends a newline, so that every line follows one.  Returns
- * 0 or an errno value.  With EFBIG, `out` holds the beginning of the text. */
-static int read_source(const char *path, char out[SOURCE_BYTES_MAX + 3]) {
-    struct stat status;
-    FILE *file = stat(path, &status) == 0 && S_ISREG(status.st_mode) ? fopen(path, "re") : NULL;
-    out[0] = '\n';
-    out[1] = '\0';
-    if (file == NULL)
-        return errno;
-
-    out[1 + fread(out + 1, 1, SOURCE_BYTES_MAX + 1, file)] = '\0';
-    const int error = ferror(file) ? errno : strlen(out + 1) > SOURCE_BYTES_MAX ? EFBIG : 0;
-    fclose(file);
-    return error;
-}
-
 /* Returns true if file->path is an adapter.  Sets file->is_class. */
 static bool detect_adapter(struct adapter_file *file) {
-    char text[SOURCE_BYTES_MAX + 3];
-    (void)read_source(file->path, text);
-    if (strstr(text, "\n# system: ") != NULL)
-        return true;
+    char text[ADAPTER_BYTES_MAX + 1];
+    size_t length;
+    (void)text_file_read_regular(file->path, text, sizeof text, &length, &(struct err_info){});
 
-    file->is_class = strstr(text, "\nfrom ringleader.") != NULL ||
-                     strstr(text, "\nfrom ringleader import ") != NULL;
-    return file->is_class;
+    /* A binary program may contain such lines, but only after a NUL. */
+    bool is_in_header = true, imports_package = false;
+    for (struct text_lines lines = text_lines_of(text, strlen(text)); text_lines_next(&lines);) {
+        const char *end = lines.line + lines.length;
+        const char *first = lines.line + text_blanks_length(lines.line, end);
+        const char *title = text_lines_comment_value(&lines, "system");
+        is_in_header &= first == end || *first == '#';
+        if (title != NULL && title < end && (is_in_header || first == lines.line))
+            return true;
+
+        imports_package |= text_starts_with(lines.line, "from ringleader.") ||
+                           text_starts_with(lines.line, "from ringleader import ");
+    }
+
+    file->is_class = imports_package;
+    return imports_package;
 }
 
 bool adapter_file_find(const char *command, struct adapter_file *out) {
@@ -158,17 +135,7 @@ bool adapter_file_find(const char *command, struct adapter_file *out) {
     /* A built-in program takes precedence over a file of the same name. */
     for (int word = 0; word < 2 && example_program_find(command) == NULL; word++) {
         struct text path = text_init(out->path, sizeof out->path);
-
-        /* Take the next word as a path, without its single quotes; out->options moves past it. */
-        out->options += strspn(out->options, " ");
-        for (bool quoted = false; *out->options != '\0' && (quoted || *out->options != ' ');
-             out->options++) {
-            if (*out->options == '\'')
-                quoted = !quoted;
-            else
-                text_append_char(&path, *out->options);
-        }
-
+        out->options = text_read_shell_word(out->options, &path, &(bool){ true });
         if (detect_adapter(out))
             return true;
     }
@@ -411,18 +378,10 @@ enum err adapter_file_run_builtin_verb(const struct builtin *builtin, const char
 
 /* ---- metadata ---- */
 
-/* Sets file->metadata from a text in which every line follows a newline. */
-static void set_metadata(struct adapter_file *file, const char *text) {
-    struct buffer lines = {};
-    for (const char *at = text; (at = strstr(at, "\n# ")) != NULL;) {
-        at++;
-        buffer_add(&lines, at, strcspn(at, "\r\n"));
-        buffer_add(&lines, "", 1);
-    }
-
-    buffer_add(&lines, "", 1);
-    file->metadata = text_cache_append(text, lines.data, buffer_bytes(&lines));
-    free(lines.data);
+/* Sets file->metadata to the lines that were extracted from `source`, and frees them. */
+static void set_metadata(struct adapter_file *file, const char *source, struct buffer *lines) {
+    file->metadata = text_cache_append(source, lines->data, buffer_bytes(lines));
+    free(lines->data);
 }
 
 static enum err load_class(struct adapter_file *file, struct err_info *info) {
@@ -431,7 +390,9 @@ static enum err load_class(struct adapter_file *file, struct err_info *info) {
     if (err != ERR_NONE)
         return err;
 
-    set_metadata(file, lines);
+    struct buffer metadata = {};
+    adapter_metadata_of_class(lines, &metadata);
+    set_metadata(file, lines, &metadata);
     if (adapter_file_value(file, "system")[0] == '\0')
         return err_describe(info, ERR_USAGE,
                             "%s describes no system: its class needs a `title`, and the file must "
@@ -440,69 +401,19 @@ static enum err load_class(struct adapter_file *file, struct err_info *info) {
     return err;
 }
 
-#define OLD_ADVICE_WORD "remedy"
-#define OLD_ADVICE "# " OLD_ADVICE_WORD " "
-#define ADVICE_KEY(topic) OLD_ADVICE topic ":", .new_name = "# advice " topic ":"
-#define APP_ADVICE_KEYS "use a key `# advice app-...:` (ringleader help adapter)"
-
-/* These are whole keys, and `once` has its values, so that no ordinary comment matches. */
-static const struct removed_word removed_keys[] = {
-    { "# outside-client:", .new_name = "# external-client:" },
-    { "# left-out:", .new_name = "# dropped:" },
-    { "# once: before-start", .new_name = "# setup-steps: before-start" },
-    { "# once: after-start", .new_name = "# setup-steps: after-start" },
-    { ADVICE_KEY("lost-writes") },
-    { ADVICE_KEY("lost-on-restart") },
-    { ADVICE_KEY("split-brain") },
-    { ADVICE_KEY("downtime") },
-    { ADVICE_KEY("app-blocked") },
-    { ADVICE_KEY("app-old-primary") },
-    { ADVICE_KEY("app-silent-node") },
-    { ADVICE_KEY("app-one-address") },
-    { ADVICE_KEY("proxy-sessions") },
-    { OLD_ADVICE "app-waits:", .instead = APP_ADVICE_KEYS },
-    { OLD_ADVICE "app-errors:", .instead = APP_ADVICE_KEYS },
-    { OLD_ADVICE "no-proxy:", .instead = APP_ADVICE_KEYS },
-    {},
-};
-
-static bool has_metadata_line(const struct adapter_file *file, const char *beginning) {
-    for (const char *at = file->metadata; *at != '\0'; at += strlen(at) + 1) {
-        if (text_starts_with(at, beginning))
-            return true;
-    }
-
-    return false;
-}
-
-/* Such a line would be ignored as a comment, which is harmless only beside its replacement. */
-static enum err reject_removed_keys(const struct adapter_file *file, struct err_info *info) {
-    for (const char *at = file->metadata; *at != '\0'; at += strlen(at) + 1) {
-        const struct removed_word *removed = removed_word_find(removed_keys, at, strlen(at));
-        if (removed == NULL ||
-            (removed->new_name != NULL && has_metadata_line(file, removed->new_name)))
-            continue;
-
-        struct text message = err_info_begin(info);
-        text_appendf(&message, "%s: ", text_excerpt(file->path, 200));
-        removed_word_describe(removed, &message);
-        return ERR_USAGE;
-    }
-
-    return ERR_NONE;
-}
-
 static enum err load_script(struct adapter_file *file, struct err_info *info) {
-    char text[SOURCE_BYTES_MAX + 3];
-    const int error = read_source(file->path, text);
-    if (error == EFBIG)
-        return err_describe(info, ERR_USAGE, "%s: an adapter script must not exceed %d KiB",
-                            text_excerpt(file->path, 200), SOURCE_BYTES_MAX >> 10);
-    if (error != 0)
-        return err_describe(info, ERR_READ, "cannot read %s: %s", text_excerpt(file->path, 200),
-                            strerror(error));
-    set_metadata(file, text);
-    return reject_removed_keys(file, info);
+    char text[ADAPTER_BYTES_MAX + 1];
+    size_t length;
+    enum err err = text_file_read_regular(file->path, text, sizeof text, &length, info);
+    if (err != ERR_NONE && (err != ERR_USAGE || strlen(text) == length))
+        return err;
+
+    /* Binary data may follow the script, and has no limit. */
+    struct buffer metadata = {};
+    struct text warnings = text_init(file->warnings, sizeof file->warnings);
+    err = adapter_metadata_of_script(file->path, text, strlen(text), &metadata, &warnings, info);
+    set_metadata(file, text, &metadata);
+    return err;
 }
 
 static enum err register_secrets(const struct adapter_file *file, struct err_info *info) {
@@ -690,20 +601,43 @@ void adapter_file_describe(struct adapter_file *file, struct text *version, stru
     text_append(install, adapter_file_value(file, "install"));
 }
 
+/* Sets `setting` in *out to value[0, length). */
+static enum err apply_value(const struct adapter_file *file, enum setting setting,
+                            const char *value, size_t length, struct settings *out,
+                            struct err_info *info) {
+    struct statement_error error;
+    char chosen[PROGRAM_BYTES];
+    if (!text_format_exact(chosen, sizeof chosen, "%.*s", (int)length, value))
+        return reject_length(file, setting_name(setting), sizeof chosen, info);
+    if (length == 0 || settings_set(out, setting, chosen, &error))
+        return ERR_NONE;
+    return adapter_file_reject(file, setting_name(setting), error.message, info);
+}
+
 enum err adapter_file_apply_default(const struct adapter_file *file, enum setting setting,
                                     bool has_default_timeouts, struct settings *out,
                                     struct err_info *info) {
-    const char *value = adapter_file_value(file, setting_name(setting));
-    const bool is_list = setting == SETTING_VOTERS;
-    const char *second = strchr(value, ' '),
-               *word = has_default_timeouts && second != NULL && !is_list ? second + 1 : value;
-    const size_t length = is_list ? strlen(word) : strcspn(word, " ");
-    struct statement_error error;
-    char chosen[PROGRAM_BYTES];
+    const char *first = adapter_file_value(file, setting_name(setting));
+    const size_t first_length = strcspn(first, setting == SETTING_VOTERS ? "#" : " #");
+    if (setting != SETTING_FAILOVER && setting != SETTING_OVERLAP)
+        return apply_value(file, setting, first, first_length, out, info);
 
-    if (!text_format_exact(chosen, sizeof chosen, "%.*s", (int)length, word))
-        return reject_length(file, setting_name(setting), sizeof chosen, info);
-    if (word[0] == '\0' || settings_set(out, setting, chosen, &error))
-        return ERR_NONE;
-    return adapter_file_reject(file, setting_name(setting), error.message, info);
+    /* Both durations must be valid, whichever applies. */
+    const char *second = first + first_length + strspn(first + first_length, " ");
+    const size_t second_length = strcspn(second, " #");
+    struct settings unused = *out;
+    enum err err = apply_value(file, setting, first, first_length, out, info);
+    if (err == ERR_NONE)
+        err = apply_value(file, setting, second, second_length,
+                          has_default_timeouts ? out : &unused, info);
+
+    int64_t short_us, default_us;
+    if (err == ERR_NONE && setting == SETTING_FAILOVER &&
+        text_parse_duration(first, first_length, &short_us) &&
+        text_parse_duration(second, second_length, &default_us) && short_us > default_us)
+        return adapter_file_reject(file, setting_name(setting),
+                                   "of two durations, the first is for --timeouts short, and "
+                                   "cannot be the longer; write a sum as one, such as 90s",
+                                   info);
+    return err;
 }

@@ -20,10 +20,13 @@
 #include "systems/node/node_config.h"
 #include "runtime/program/launcher.h"
 
+enum { ADAPTER_BYTES_MAX = 256 << 10 }; /* of a script */
+
 struct adapter_file {
     /* The lines "# ...", each followed by a NUL, and then "".  Never freed.  "" if there is no
      * adapter, or before adapter_file_load(). */
     const char *metadata;
+    char warnings[1024];     /* about the comments of a script, one per line */
     bool is_class;           /* implemented as a class of the Python package */
     bool has_short_timeouts; /* --timeouts short */
     /* $CONFIG_FILES: paths of the copied --config files, one per line. */
@@ -64,8 +67,8 @@ enum err adapter_file_copy_value(const struct adapter_file *file, const char *ke
 /* Describes why the value of `key` is invalid, and returns ERR_USAGE. */
 enum err adapter_file_reject(const struct adapter_file *file, const char *key, const char *reason,
                              struct err_info *info);
-/* Warns about metadata lines that look like misspelled keys, once per process. */
-void adapter_file_warn_misspelled_keys(const struct adapter_file *file);
+/* Prints file->warnings, once per process. */
+void adapter_file_print_warnings(const struct adapter_file *file);
 /* Sets `setting` in *out to the default from the metadata, if there is one.  With two values, as in
  * "# failover: 4s 30s", it is 30s if has_default_timeouts is set, and 4s for short timeouts.
  * Returns ERR_USAGE for an invalid value. */

@@ -194,6 +194,10 @@ bool adapter_is_key(const char *key) {
     return has_row(script_keys, key) || has_row(advice_keys, key) || has_row(class_keys, key);
 }
 
+bool adapter_is_class_key(const char *key) {
+    return has_row(class_keys, key);
+}
+
 const char *adapter_closest_key(const char *word) {
     const char *names[COUNT_OF(script_keys) - 1];
     for (size_t i = 0; i < COUNT_OF(names); i++)

@@ -6,6 +6,8 @@
 
 bool adapter_is_verb(const char *name);
 bool adapter_is_key(const char *key);
+/* Returns true for a key that a class generates.  A script may have it, too. */
+bool adapter_is_class_key(const char *key);
 /* Returns the key for scripts that is closest to the misspelled `word`, or NULL. */
 const char *adapter_closest_key(const char *word);
 

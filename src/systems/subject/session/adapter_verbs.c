@@ -127,13 +127,7 @@ static enum err read_procedures(const struct adapter_file *file, const char *key
 static enum err read_component(const struct adapter_file *file, enum component component,
                                struct program_config *programs, struct err_info *info) {
     const char *value = adapter_file_value(file, component_name(component));
-    const char *text = value + strspn(value, " \t");
-    size_t length = strlen(text);
-    while (length > 0 && strchr(" \t", text[length - 1]) != NULL)
-        length--;
-
-    if (text_format_exact(programs_setup(programs)->component[component], NAME_BYTES, "%.*s",
-                          (int)length, text))
+    if (text_copy_exact(programs_setup(programs)->component[component], NAME_BYTES, value))
         return ERR_NONE;
     return adapter_file_reject(file, component_name(component),
                                text_temp("the value is too long: at most %d bytes", NAME_BYTES - 1),

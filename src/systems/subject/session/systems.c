@@ -11,12 +11,14 @@
 #include "core/base/node.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
+#include "core/base/text_lines.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 #include "core/trace/kinds.h"
 #include "core/trace/node_names.h"
 #include "core/trace/subject.h"
 #include "runtime/io/builtin.h"
+#include "runtime/io/text_file.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/process.h"
 #include "runtime/session/programs.h"
@@ -99,19 +101,18 @@ static enum err load_adapter(const struct program_config *programs, uint8_t firs
 static bool mentions_client_verbs(const struct adapter_file *file) {
     static const char *const markers[] = { "\"write\"", "'write'", " write)", "def write(",
                                            "\"read\"",  "'read'",  " read)",  "def read(" };
-    char line[1024];
-    bool found = false;
-    FILE *text = fopen(file->path, "re");
-    if (text == NULL)
-        return false;
+    char text[ADAPTER_BYTES_MAX + 1];
+    size_t length;
+    (void)text_file_read_regular(file->path, text, sizeof text, &length, &(struct err_info){});
 
-    while (!found && fgets(line, sizeof line, text) != NULL) {
-        const bool is_comment = line[strspn(line, " \t")] == '#';
+    bool found = false;
+    for (struct text_lines lines = text_lines_of(text, length);
+         !found && text_lines_next(&lines);) {
+        const bool is_comment = lines.line[strspn(lines.line, " \t")] == '#';
         for (size_t i = 0; i < COUNT_OF(markers) && !is_comment; i++)
-            found |= strstr(line, markers[i]) != NULL;
+            found |= memmem(lines.line, lines.length, markers[i], strlen(markers[i])) != NULL;
     }
 
-    fclose(text);
     return found;
 }
 
@@ -197,7 +198,9 @@ static enum err read_duration(const struct adapter_file *file, const char *key, 
     if (value[0] == '\0' || text_parse_duration(value, strlen(value), out_us))
         return ERR_NONE;
 
-    return adapter_file_reject(file, key, "expected " DURATION_SYNTAX, info);
+    const bool has_comma = text_has_decimal_comma(value, strlen(value));
+    return adapter_file_reject(file, key,
+                               has_comma ? NO_DECIMAL_COMMA : "expected " DURATION_SYNTAX, info);
 }
 
 static enum err identify_client(const struct adapter_file *file, struct system_setup *setup,
@@ -517,7 +520,7 @@ enum err systems_apply_defaults(struct settings *settings, enum setting *bad_set
     if (err != ERR_NONE)
         return err;
 
-    adapter_file_warn_misspelled_keys(&file);
+    adapter_file_print_warnings(&file);
     programs->has_nonmonotonic_terms = text_equal(adapter_file_value(&file, "durable-terms"), "no");
     err = adapter_verbs_read(&file, programs, info);
     if (err == ERR_NONE)
