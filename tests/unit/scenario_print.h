@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/text.h"
+#include "core/scenario/one_liner.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/setting.h"
 #include "core/scenario/statement.h"
@@ -20,12 +21,18 @@ static inline void print_line(const struct scenario_line *line, struct text *out
     text_append_char(out, '\n');
 }
 
+static inline void print_text_line(const char *keyword, const char *text, struct text *out) {
+    text_append(out, keyword);
+    one_liner_append_text(text, out);
+    text_append_char(out, '\n');
+}
+
 static inline void scenario_print(const struct scenario *self, struct text *out) {
     settings_print(&self->settings, out);
     if (self->needs_line > 0)
-        text_appendf(out, "needs %s\n", self->needs);
+        print_text_line("needs ", self->needs, out);
     if (self->intended_for[0] != '\0')
-        text_appendf(out, "suits %s\n", self->intended_for);
+        print_text_line("suits ", self->intended_for, out);
     for (int i = 0; i < self->count; i++) {
         const struct scenario_line *line = &self->line[i];
         /* An empty line separates two pages. */

@@ -19,3 +19,5 @@ void one_liner_split(const char *text, size_t length, struct text *out);
 /* Fails if the free text that `in` has read from the offset `start` on has a `;` that is followed
  * by a statement.  A one-liner would execute that statement, so it must not pass for text. */
 bool one_liner_reject_in_text(struct reader *in, size_t start, bool is_note);
+/* Appends free text as it is written in a file: with `\;` where a `;` would not be read as one. */
+void one_liner_append_text(const char *text, struct text *out);

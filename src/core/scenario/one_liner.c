@@ -137,3 +137,22 @@ bool one_liner_reject_in_text(struct reader *in, size_t start, bool is_note) {
 
     return false;
 }
+
+void one_liner_append_text(const char *text, struct text *out) {
+    if (strchr(text, ';') == NULL) {
+        text_append(out, text);
+        return;
+    }
+
+    /* Escaping one would lengthen what follows the one before, so it is all or none. */
+    struct reader in;
+    reader_init(&in, text, strlen(text), NODES_MAX);
+    reader_begin_text(&in);
+    const bool escapes = strstr(text, "\\;") != NULL || one_liner_reject_in_text(&in, 0, false);
+
+    for (const char *at = text; *at != '\0'; at++) {
+        if (*at == ';' && escapes)
+            text_append_char(out, '\\');
+        text_append_char(out, *at);
+    }
+}

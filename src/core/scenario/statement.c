@@ -10,6 +10,7 @@
 #include "core/base/reader.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
+#include "core/base/text_lines.h"
 #include "core/base/time.h"
 #include "core/election/cluster_config.h"
 #include "core/election/timers.h"
@@ -275,7 +276,7 @@ void statement_print(const struct statement *self, struct text *out) {
     if (self->text[0] != '\0' || has_condition)
         text_append_char(out, ' ');
 
-    text_append(out, self->text);
+    one_liner_append_text(self->text, out);
     if (has_condition)
         condition_print(condition, out);
 

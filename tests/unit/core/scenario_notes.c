@@ -69,7 +69,7 @@ TEST(prose_may_have_semicolons_and_number_signs) {
     SCRIPT(in_file, "note A dies; then B leads      => note A dies; then B leads\n"
                     "note slow; note that A waits;  => note slow; note that A waits;\n"
                     "say Wait; kill the leader now  => say Wait; kill the leader now\n"
-                    "say a\\; kill A                => say a; kill A\n"
+                    "say a\\; kill A                => say a\\; kill A\n"
                     "note a # b; kill A             => note a\n"
                     "note #1 is issue#2 # why       => note #1 is issue#2\n"
                     "say You are #1                 => say You are #1\n"
@@ -80,7 +80,7 @@ TEST(prose_may_have_semicolons_and_number_signs) {
 
 TEST(a_semicolon_ends_the_note_of_a_one_liner) {
     SCRIPT(in_one_liner, "note a; kill A; note b # c;heal  => note a|kill A|note b # c|heal\n"
-                         "note a\\; kill A; say b\\; end   => note a; kill A|say b; end\n"
+                         "note a\\; kill A; say b\\; end   => note a; kill A|say b\\; end\n"
                          "note 5\" disk; heal; note 3\" #1 => note 5\" disk|heal|note 3\" #1\n"
                          "note a [b; heal; note c]         => note a [b|heal|note c]\n"
                          "note t[1]; heal; note t[2]       => note t[1]|heal|note t[2]\n"
