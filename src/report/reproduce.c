@@ -12,6 +12,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/timers.h"
+#include "core/scenario/one_liner.h"
 #include "core/scenario/roles.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/setting.h"
@@ -103,8 +104,11 @@ static void print_extra_requirement(FILE *out, const struct scenario *scenario,
 
     if (line->extra_index != before && before > 0)
         print(out, "\n");
-    if (line->extra_index != before && line->extra_index > 0)
-        print(out, "demands %s\n", scenario->extras[line->extra_index - 1].text);
+    if (line->extra_index != before && line->extra_index > 0) {
+        struct text text = text_local(2 * EXTRA_REQUIREMENT_BYTES);
+        one_liner_append_text(scenario->extras[line->extra_index - 1].text, &text);
+        print(out, "demands %s\n", text.data);
+    }
 }
 
 /* Omits the text of a lesson. */
