@@ -44,7 +44,7 @@ static void save(const char *text, size_t length) {
     }
 
     FILE *file = fopen(path, "we");
-    assert_non_null(file);
+    REQUIRE(file != NULL);
     assert_int_equal(fwrite(text, 1, length, file), length);
     assert_int_equal(fclose(file), 0);
 }
