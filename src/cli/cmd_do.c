@@ -96,12 +96,14 @@ static int do_main(const struct options *options) {
         return diagnostics_report(err, &info);
 
     sys_close(&call.fd);
-    if (options_is(options, "format", "json"))
-        print(stdout, "%s\n", call.reply);
-    else if (statements[0] == '\0')
+    if (options_is(options, "format", "json")) {
+        print_lines(stdout, call.reply); /* its strings have no secrets, and stars are no number */
+        print(stdout, "\n");
+    } else if (statements[0] == '\0') {
         print_nodes(call.reply);
-    else
+    } else {
         print_commands(call.reply);
+    }
 
     int64_t code = EXIT_ENVIRONMENT;
     if (json_find(call.reply, "exit") != NULL)

@@ -36,6 +36,7 @@ TELL = (
     f'--password {secret("flag")} token=42"'
 )
 NOTES = f"0s note password={secret('note')} {secret('variable')}\n"
+NOTES += f"0s note {'x' * 165} {secret('variable')}\n"
 REPORTS = "--report out/report.html --report out/report.md"
 
 # Each node leads by itself. It exits unless its arguments and messages arrive as they were written.

@@ -7,6 +7,8 @@
 #include "core/base/text.h"
 #include "core/base/text_lines.h"
 
+enum { UNCUT_NOTE_BYTES = 1024 };
+
 /* Returns the length of the quoted string that the text begins with, or 0. */
 static size_t quoted_length(const char *text, size_t length) {
     if (length == 0 || text[0] != '"')
@@ -100,10 +102,13 @@ bool free_text_read(struct reader *in, char *out, size_t bytes) {
 bool free_text_read_note(struct reader *in, char *out, size_t bytes) {
     const bool is_quoted =
         free_text_is_quoted(in->text + in->word_start, in->length - in->word_start);
-    struct text note = text_init(out, bytes);
+    struct text uncut = text_local(UNCUT_NOTE_BYTES);
     if (!is_quoted)
         reader_begin_text(in);
-    return read_rest(in, is_quoted, &note);
+
+    const bool is_read = read_rest(in, is_quoted, &uncut);
+    text_copy(out, bytes, uncut.data); /* in one piece, so that the cut leaves no part of a secret */
+    return is_read;
 }
 
 void free_text_append_note(const char *note, struct text *out) {
