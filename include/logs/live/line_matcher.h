@@ -33,6 +33,9 @@ struct line_match {
      * words that contain digits.  0 for MATCH_NONE. */
     uint32_t dedup_key;
     uint32_t min_count; /* occurrences needed to count as a problem */
+    /* If its writer has just led, the line says why it steps down.  Never set for the line of
+     * another system, such as a store on the same node. */
+    bool is_step_down_reason;
 
     /* The following are "" if not applicable, and valid until the next line is matched. */
     const char *rule_file; /* name of the rule file: "redis" */

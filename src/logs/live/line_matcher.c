@@ -119,7 +119,7 @@ struct line_advice line_matcher_advice(const struct line_matcher *self, const ch
 
 static enum match_class class_of(const struct log_rule *rule) {
     if (rule->cause == NULL)
-        return (rule->meanings & MEANS_CHANGE) != 0 ? MATCH_EVENT : MATCH_NONE;
+        return (rule->meanings & (MEANS_CHANGE | MEANS(REASON))) != 0 ? MATCH_EVENT : MATCH_NONE;
     if (rule->means_unreachable)
         return MATCH_UNREACHABLE;
     if (rule->routine != ROUTINE_NEVER && rule->cause->kind != CAUSE_REQUEST)
@@ -160,7 +160,9 @@ static bool outranks(const struct candidate *a, const struct candidate *b) {
     return a->use->unique_lines > b->use->unique_lines;
 }
 
-static void find_best(struct line_matcher *self, struct slice text, struct candidate *best) {
+/* Returns true if the line also matches a rule with the meaning `reason`. */
+static bool find_best(struct line_matcher *self, struct slice text, struct candidate *best) {
+    bool is_reason = false;
     matcher_begin(self->matcher, text);
 
     for (const struct slice *part; (part = matcher_next(self->matcher)) != NULL;) {
@@ -171,10 +173,17 @@ static void find_best(struct line_matcher *self, struct slice text, struct candi
         struct rule_use *use = use_of(self, rule);
         next.class = class_of(rule);
         next.use = use;
-        use->unique_lines += next.class != MATCH_NONE && !rule->is_shared;
-        if (applies(self, use, rule) && outranks(&next, best))
+        use->unique_lines +=
+            next.class != MATCH_NONE && !rule->is_shared && rule->meanings != MEANS(REASON);
+        if (!applies(self, use, rule))
+            continue;
+
+        is_reason |= (rule->meanings & MEANS(REASON)) != 0;
+        if (outranks(&next, best))
             *best = next;
     }
+
+    return is_reason;
 }
 
 /* ---- describing the match ---- */
@@ -252,7 +261,7 @@ void line_matcher_match(struct line_matcher *self, const char *line, size_t leng
     if (read.kind != LINE_MESSAGE)
         return;
 
-    find_best(self, read.text, &best);
+    out->is_step_down_reason = find_best(self, read.text, &best);
     struct text text = text_init(out->text, sizeof out->text);
     format_excerpt(&read, best.part, &text);
     if (best.class == MATCH_NONE)

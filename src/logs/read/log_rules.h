@@ -37,6 +37,7 @@
     X(SAME, "same", "{who} and {as} are one node")                                                 \
     X(FOREIGN, "foreign", "it is something else, which these rules would misread")                 \
     X(PRODUCT, "product", "it is this product, one of several that the rules support")             \
+    X(REASON, "reason", "if it has just led, this is why it steps down; a run quotes that first")  \
     X(NOTE, "note", "only what its fields say")                                                    \
     X(CAUSE, "cause", "it shows a known problem") /* must be last: used only by blocks */
 
@@ -174,10 +175,10 @@ static inline bool rule_description_has(const struct log_rule *rule, const char 
     return rule->description != NULL && strstr(rule->description, field) != NULL;
 }
 
-/* Returns true if the rule only declares names and describes no event. */
+/* Returns true if the rule only declares names or marks a line, and describes no event. */
 static inline bool rule_only_declares_names(const struct log_rule *rule) {
-    const uint32_t declaring =
-        MEANS(NOTE) | MEANS(SAME) | MEANS(SENTINEL) | MEANS(PRODUCT) | MEANS(FOREIGN);
+    const uint32_t declaring = MEANS(NOTE) | MEANS(REASON) | MEANS(SAME) | MEANS(SENTINEL) |
+                               MEANS(PRODUCT) | MEANS(FOREIGN);
     return (rule->meanings & ~declaring) == 0 && rule->sent_message[0] == '\0' &&
            rule->received_message[0] == '\0';
 }
