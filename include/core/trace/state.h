@@ -165,7 +165,7 @@ struct state {
     uint64_t rejected_writes;                  /* at the shared resource */
     uint64_t violation_counts[PROPERTY_COUNT]; /* including expected violations */
     struct busy busy;
-    PRIVATE_STORAGE(52 * 1024);
+    PRIVATE_STORAGE(54 * 1024);
     /* Set if only checkers read the state.  Skips tracking messages in flight and the node fields
      * derived from them: awaited_replies, collected_votes, last_sender,
      * heartbeat_us, heartbeat_sent_us, pre_vote_us, last_attempt_us and stepped_down. */
@@ -236,6 +236,8 @@ struct node_set state_collected_votes(const struct state *self,
 struct node_set state_live(const struct state *self);
 struct node_set state_down(const struct state *self);
 struct node_set state_running(const struct state *self);
+/* Returns the nodes that are running, or that may start again without a command. */
+struct node_set state_survivors(const struct state *self);
 /* Returns the nodes that are wholly or partly down. */
 struct node_set state_revivable(const struct state *self);
 /* Returns the nodes that a command has wholly or partly paused. */
@@ -308,6 +310,11 @@ static inline bool state_needs_heal(const struct state *self) {
 struct node_set state_component(const struct state *self, uint8_t node);
 /* Returns the component of running nodes with the most votes; on a tie, the largest. */
 struct node_set state_main_component(const struct state *self);
+/* Like state_main_component(), but for these nodes and cuts. */
+struct node_set state_largest_group(const struct state *self, const struct cuts *cuts,
+                                    struct node_set nodes);
+/* Returns the cuts, plus the links that lose every message. */
+struct cuts state_effective_cuts(const struct state *self);
 /* Returns true if no two of `nodes` are connected by a path through `relays`. */
 bool state_are_partitioned(const struct state *self, struct node_set nodes, struct node_set relays);
 /* Returns true if the connected nodes are not a quorum yet, but will be once the queued membership

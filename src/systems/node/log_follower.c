@@ -69,7 +69,8 @@ static struct event *add_event(struct log_follower *self, uint8_t node, const ch
 
 static void add_match(struct log_follower *self, uint8_t node, const struct line_match *match) {
     const uint8_t peer = find_peer(self->scanner->host, node, match);
-    const uint32_t key = match->dedup_key ^ (uint32_t)peer << 1;
+    const uint32_t key =
+        match->dedup_key ^ (uint32_t)peer << 1 ^ (uint32_t)match->is_step_down_reason << 31;
     for (int i = self->pending_next; i < self->pending_count; i++) {
         if (self->pending[i].node == node && system_event(&self->pending[i])->line_key == key) {
             system_event(&self->pending[i])->line_count++;
@@ -83,6 +84,7 @@ static void add_match(struct log_follower *self, uint8_t node, const struct line
     fields->line_key = key;
     fields->min_lines = match->min_count;
     fields->peer = peer;
+    fields->is_step_down_reason = match->is_step_down_reason;
     text_copy(event->custom_name, sizeof event->custom_name, match->rule_file);
     text_copy(logged_line(event)->problem, sizeof logged_line(event)->problem, match->problem);
 }

@@ -1,6 +1,7 @@
 /* Tests the matching of single lines against the built-in rules. */
 #include "logs/live/line_matcher.h"
 
+#include "core/base/macros.h"
 #include "unit/test.h"
 
 #define SENTINEL "77:X 03 Mar 2025 01:00:00.100 # "
@@ -103,4 +104,58 @@ TEST(a_long_line_is_shortened_around_its_match_and_has_no_password) {
     assert_true(
         text_starts_with(found.text, "... state: Unable to AUTH to MASTER: password=****** "));
     assert_string_equal(found.text + strlen(found.text) - 3, "...");
+}
+
+#define PATRONI "2025-03-03 01:00:00,100 INFO: "
+#define ETCD_STEPS_DOWN                                                                            \
+    "raft2025/03/03 01:00:00 WARN: a1b2 stepped down to follower since quorum is not active"
+
+TEST(the_reason_for_a_step_down_is_marked_in_every_system_that_logs_one) {
+    static const char *const lines[][2] = {
+        { "patroni", PATRONI "demoting self because DCS is not accessible and I was a leader" },
+        { "patroni", PATRONI "demoted self because failed to update leader lock in DCS" },
+        { "patroni", PATRONI "demoting self because I do not have the lock and I was a leader" },
+        { "patroni", PATRONI "demoted self after trying and failing to obtain lock" },
+        { "patroni", PATRONI "removed leader lock because postgres is not running as primary" },
+        { "etcd", ETCD_STEPS_DOWN },
+        { "etcd", "raft2025/03/03 01:00:00 INFO: a1b2 [term: 2] received a MsgAppResp message with "
+                  "higher term from c3d4 [term: 3]" },
+        { "etcd",
+          "raft2025/03/03 01:00:00 INFO: a1b2 [term 2] starts to transfer leadership to c3" },
+        { "vault", "[WARN]  storage.raft: failed to contact quorum of nodes, stepping down" },
+        { "vault", "[WARN]  core: leadership lost, stopping active operation" },
+        { "mongodb", "I REPL [rs] Can't see a majority of the set, relinquishing primary" },
+        { "mongodb", "I REPL [rs] Stepping down from primary, because a new term has begun" },
+        { "zookeeper",
+          "INFO Leader - Shutdown called. For the reason Not sufficient followers synced" },
+        { "galera", "0 [Note] WSREP: Received NON-PRIMARY." },
+        { "mysql", "[Repl] Member was expelled from the group due to network failures" },
+        { "nats", "[WRN] JetStream cluster stream '$G > orders' has NO quorum, stalled" },
+        { "rabbitmq", "[info] <0.1.0> queue 'orders' in vhost '/': leader saw append_entries_rpc "
+                      "from {'%2F_orders',rabbit@B} for term 3 abdicates term: 2!" },
+        { "redis", "7:S 03 Mar 2025 01:00:00.100 * REPLICAOF 192.0.2.12:6379 enabled (user request "
+                   "from 'id=9 name=sentinel-1-cmd')" },
+        { "valkey-cluster", "7:M 03 Mar 2025 01:00:00.100 # Cluster state changed: fail" },
+        { "keepalived",
+          "(shop) Master received advert from 192.0.2.12 with higher priority 9, ours 5" },
+        { "keepalived", "(shop) Entering FAULT STATE" },
+        { "pacemaker", "notice: Actions: Stop       address     (     A )  due to no quorum" },
+        { "kubernetes", "leaderelection.go:1] failed to renew lease kube-system/shop: timed out" },
+    };
+    for (size_t i = 0; i < COUNT_OF(lines); i++) {
+        if (i == 0 || !text_equal(lines[i][0], lines[i - 1][0]))
+            use(lines[i][0]);
+        const struct line_match found = match(lines[i][1]);
+        if (!found.is_step_down_reason || found.class == MATCH_NONE)
+            fail_msg("not marked: %s", lines[i][1]);
+    }
+}
+
+TEST(neither_a_bare_demotion_nor_a_step_down_of_the_store_is_the_leaders_reason) {
+    use("patroni");
+    assert_false(match(PATRONI "Demoting self (offline)").is_step_down_reason);
+    assert_false(match(PATRONI "following a different leader because i am not the healthiest node")
+                     .is_step_down_reason);
+    assert_false(match(ETCD_STEPS_DOWN).is_step_down_reason);
+    assert_string_equal(match(ETCD_STEPS_DOWN).problem, "lost-majority");
 }

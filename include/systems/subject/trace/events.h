@@ -154,8 +154,9 @@ struct system_event {
     union {
         /* ACKNOWLEDGED LOST: `node` is the acknowledging leader rather than the client's node. */
         bool by_leader;
-        uint8_t job_status;    /* WORK APP_JOB: enum job_status */
-        uint8_t matched_works; /* APP_SERVED: bit i stands for the --works pattern at index i */
+        bool is_step_down_reason; /* LOG: as in struct line_match */
+        uint8_t job_status;       /* WORK APP_JOB: enum job_status */
+        uint8_t matched_works;    /* APP_SERVED: bit i stands for the --works pattern at index i */
     };
 };
 PRIVATE_DATA_FITS(struct system_event, struct event);

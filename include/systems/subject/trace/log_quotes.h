@@ -5,6 +5,9 @@
  * phase.  Quotes come from the phases in which a check failed or was undecided, up to that check.
  * Once there has been a fault, lines that a healthy failover also produces are left out.
  *
+ * The leader's own line about why it stepped down is an exception.  It is always quoted, unless a
+ * later fault has hit a cluster that had a leader again.
+ *
  * Everything is computed from events, so a trace yields the same quotes as its run.  Quotes never
  * affect the verdict.  See assets/manual/results.md.
  */
@@ -50,6 +53,14 @@ struct last_line {
     char text[MATCHED_TEXT_BYTES]; /* untrusted; "" if there is no line */
 };
 
+/* Finds the first line in which a leader says why it steps down.  A fault on a cluster that has a
+ * leader begins a new search. */
+struct step_down_search {
+    struct node_set leaders; /* nodes that have led since then, and have not restarted */
+    struct log_quote line;   /* its count is 0 until there is one */
+    bool has_failed;         /* a check has failed since then, so the line is the one to quote */
+};
+
 struct quote_keys {
     int count;
     uint32_t key[QUOTE_KEYS_MAX];
@@ -65,6 +76,8 @@ struct log_quotes {
 
     int count;
     struct log_quote quote[QUOTES_STORED_MAX];
+    struct step_down_search search;
+    struct log_quote step_down; /* the line to quote first, if its count is not 0 */
     struct quoted_exit exit[NODES_MAX];
     /* The last distinct lines of each instance, oldest first, up to the end of the first phase that
      * failed. */
@@ -80,8 +93,8 @@ void log_quotes_handle_event(struct state *state, const struct event *event);
 void log_quotes_mark_failed(struct log_quotes *self);
 
 /* Stores the `limit` most relevant lines in `out`, in time order, and returns their number.
- * Selects at most one line per problem.  The pointers refer into *self.  Requires limit <=
- * QUOTES_SHOWN_MAX. */
+ * Selects at most one line per problem, and none with the problem of `step_down`.  The pointers
+ * refer into *self.  Requires limit <= QUOTES_SHOWN_MAX. */
 int log_quotes_select(const struct log_quotes *self, int limit, bool has_lost_writes,
                       const struct log_quote *out[QUOTES_SHOWN_MAX]);
 

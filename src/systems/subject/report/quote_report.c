@@ -81,9 +81,32 @@ static void set_advice(const struct system_state *state, struct line_advice advi
                                                                     : strlen(advice.text));
 }
 
-/* Collects all exits, then fills the remaining slots with log lines. */
+static void add_quote(const struct finished_run *run, const struct log_quote *quote,
+                      struct shown_lines *self) {
+    struct shown_line *line = find_or_add_line(self, quote);
+    line->problem = quote->problem;
+    if (failure_report_lacks_majority(run))
+        return;
+
+    if (self->matcher == NULL)
+        self->matcher = line_matcher_open("");
+    set_advice(run->private_state, line_matcher_advice(self->matcher, quote->rules, quote->problem),
+               line);
+}
+
+/* Collects why the leader stepped down and all exits, then fills the remaining slots with log
+ * lines. */
 static void collect_problems(const struct finished_run *run, struct shown_lines *self) {
     const struct system_state *state = run->private_state;
+    const bool is_startup = self->quotes.phase == QUOTES_STARTUP;
+    const bool quotes_logs = is_startup || !is_cluster_fine(run);
+
+    /* A failed startup produces no event. */
+    if (is_startup)
+        log_quotes_mark_failed(&self->quotes);
+    if (quotes_logs && self->quotes.step_down.count > 0)
+        add_quote(run, &self->quotes.step_down, self);
+
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         const struct quoted_exit *exit = &self->quotes.exit[node];
         if (exit->count > 0)
@@ -91,28 +114,15 @@ static void collect_problems(const struct finished_run *run, struct shown_lines 
                                                              exit->count, exit,      exit->error,
                                                              "",          "",        0 };
     }
-
-    /* A failed startup produces no event. */
-    if (self->quotes.phase == QUOTES_STARTUP)
-        log_quotes_mark_failed(&self->quotes);
-    else if (is_cluster_fine(run))
+    if (!quotes_logs)
         return;
 
     const struct log_quote *quotes[QUOTES_SHOWN_MAX];
     const int count = log_quotes_select(
         &self->quotes, QUOTES_SHOWN_MAX - self->count,
         state->writes.lost > (uint64_t)system_setup(run->header)->max_lost.count, quotes);
-    if (count > 0 && !failure_report_lacks_majority(run))
-        self->matcher = line_matcher_open("");
-
-    for (int i = 0; i < count; i++) {
-        struct shown_line *line = find_or_add_line(self, quotes[i]);
-        line->problem = quotes[i]->problem;
-        if (self->matcher != NULL)
-            set_advice(state,
-                       line_matcher_advice(self->matcher, quotes[i]->rules, quotes[i]->problem),
-                       line);
-    }
+    for (int i = 0; i < count; i++)
+        add_quote(run, quotes[i], self);
 }
 
 /* Adds the last line of an instance, or names the instance at an equal line of another. */

@@ -335,7 +335,8 @@ const struct event_info system_events[] = {
                          FIELD("problem", TEXT, logged.problem, SET),
                          FIELD("peer", NODE_OR_NULL, payload.peer, ALWAYS),
                          NUMBER("key", payload.line_key, SET),
-                         NUMBER("min_count", payload.min_lines, SET)),
+                         NUMBER("min_count", payload.min_lines, SET),
+                         FIELD("step_down_reason", BOOL, payload.is_step_down_reason, SET)),
         .describe = log_quotes_describe_event,
     },
     [SYSTEM_EVENT_SETTING] = {

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base/hash.h"
+#include "core/base/time.h"
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
 #include "systems/subject/trace/events.h"
@@ -92,6 +93,21 @@ static void insert(struct log_quotes *self, const struct log_quote *quote) {
         *least = *quote;
 }
 
+static struct log_quote quote_of(const struct log_quotes *self, const struct event *event) {
+    const struct system_event *line = system_event(event);
+    struct log_quote quote = { .first_us = event->t_us,
+                               .key = line->line_key,
+                               .pending_count = line->line_count,
+                               .min_count = line->min_lines,
+                               .node = event->node,
+                               .class = line->match_class,
+                               .was_in_startup = keys_have(&self->startup_keys, line->line_key) };
+    text_copy(quote.rules, sizeof quote.rules, event->custom_name);
+    text_copy(quote.problem, sizeof quote.problem, logged_line(event)->problem);
+    text_copy(quote.text, sizeof quote.text, logged_line(event)->text);
+    return quote;
+}
+
 static void add_line(struct log_quotes *self, const struct event *event) {
     const struct system_event *line = system_event(event);
     for (struct log_quote *known = self->quote; known < self->quote + self->count; known++) {
@@ -105,17 +121,41 @@ static void add_line(struct log_quotes *self, const struct event *event) {
         return;
     }
 
-    struct log_quote quote = { .first_us = event->t_us,
-                               .key = line->line_key,
-                               .pending_count = line->line_count,
-                               .min_count = line->min_lines,
-                               .node = event->node,
-                               .class = line->match_class,
-                               .was_in_startup = keys_have(&self->startup_keys, line->line_key) };
-    text_copy(quote.rules, sizeof quote.rules, event->custom_name);
-    text_copy(quote.problem, sizeof quote.problem, logged_line(event)->problem);
-    text_copy(quote.text, sizeof quote.text, logged_line(event)->text);
+    const struct log_quote quote = quote_of(self, event);
     insert(self, &quote);
+}
+
+/* The line may be read before or after the check that the step-down makes fail. */
+static void keep_step_down(struct log_quotes *self) {
+    if (self->search.has_failed && self->step_down.count == 0)
+        self->step_down = self->search.line;
+}
+
+static void track_step_down(struct log_quotes *self, const struct state *state,
+                            const struct event *event) {
+    struct step_down_search *search = &self->search;
+    const struct node_set acting = state_system_availability(state)->leaders;
+    const bool is_fault = event->kind == EVENT_COMMAND && command_is_fault(&event->command);
+
+    /* A leader that has logged its reason may not have been polled since. */
+    const bool has_leader = !set_is_empty(
+        search->line.count > 0 && event->t_us < time_plus(search->line.first_us, US_PER_S)
+            ? set_without(acting, search->line.node)
+            : acting);
+    if (event->kind == EVENT_READY || (is_fault && has_leader))
+        *search = (struct step_down_search){};
+    if (event->kind == EVENT_START)
+        search->leaders = set_without(search->leaders, event->node);
+    else
+        search->leaders = set_union(search->leaders, set_union(acting, state_claimants(state)));
+
+    if (system_event_kind(event) != SYSTEM_EVENT_LOG || !system_event(event)->is_step_down_reason ||
+        !set_has(search->leaders, event->node) || search->line.count > 0)
+        return;
+
+    search->line = quote_of(self, event);
+    search->line.count = 1;
+    keep_step_down(self);
 }
 
 static void on_line(struct system_state *system, const struct event *event) {
@@ -178,6 +218,8 @@ static void begin_phase(struct state *state, bool is_baseline) {
 void log_quotes_mark_failed(struct log_quotes *self) {
     self->has_failed = true;
     self->has_checked = true;
+    self->search.has_failed = true;
+    keep_step_down(self);
     for (struct log_quote *quote = self->quote; quote < self->quote + self->count; quote++) {
         quote->count = saturated_sum(quote->count, quote->pending_count);
         quote->pending_count = 0;
@@ -201,6 +243,7 @@ void log_quotes_handle_event(struct state *state, const struct event *event) {
         self->phase == QUOTES_FAULTS &&
         (cuts_any(&state->cuts) || state->link_faults != 0 || !set_is_empty(state->obstructed));
     failure_context_handle_event(state, event, is_failure(self, event));
+    track_step_down(self, state, event);
 
     if (kind == SYSTEM_EVENT_LOG && is_of_node) {
         on_line(system_state(state), event);
@@ -230,7 +273,8 @@ int log_quotes_select(const struct log_quotes *self, int limit, bool has_lost_wr
         const struct log_quote *best = NULL;
         for (const struct log_quote *next = self->quote; next < self->quote + self->count; next++) {
             bool is_new = next->count > 0 && next->count >= next->min_count &&
-                          (has_lost_writes || next->class != MATCH_DATA_DROPPED);
+                          (has_lost_writes || next->class != MATCH_DATA_DROPPED) &&
+                          (self->step_down.count == 0 || !is_same_problem(&self->step_down, next));
             for (int i = 0; i < count; i++)
                 is_new &= !is_same_problem(out[i], next);
             if (is_new && (best == NULL || outranks(next, best)))
