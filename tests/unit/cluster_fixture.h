@@ -30,7 +30,8 @@
  *     rejects        exits with the error "unknown format"
  *     stays          with `upgrades`, still runs release 1 after its upgrade to release 2
  * With `many`, it has several primaries, and with `dataless`, it stores nothing.  With `clients`,
- * the nodes of a store have clients, too.
+ * the nodes of a store have clients, too.  With `pair`, a database has two nodes, and with
+ * `quorum`, it needs a majority.
  *
  * With `app`, P is a process of an application, and with `worker`, so is Q.  Before the fault, each
  * succeeds ten times a second.  Verbs:
@@ -502,6 +503,10 @@ static inline void read_feature(const char *word) {
     setup->has_clients |= text_equal(word, "clients");
     setup->max_lost.is_specified |= text_equal(word, "no-loss"); /* --max-lost 0 */
     setup->stores_nothing |= text_equal(word, "dataless");
+    if (text_equal(word, "quorum"))
+        text_copy(setup->advice[ADVICE_NO_MAJORITY], ADAPTER_ADVICE_BYTES, "add a member");
+    if (text_equal(word, "pair"))
+        header.cluster.node_count = 2;
     if (text_equal(word, "many"))
         text_copy(header.programs.leader_mode, sizeof header.programs.leader_mode, "many");
 

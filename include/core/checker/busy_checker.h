@@ -6,6 +6,7 @@
 
 #include "core/trace/busy.h"
 #include "core/trace/event.h"
+#include "core/trace/summary.h"
 
 struct monitor;
 
@@ -34,6 +35,7 @@ struct timed_failure {
     struct ranked_failure failure;
     struct missed_limit missed_limit;
     enum overdue_kind overdue;
+    bool needs_leader; /* the limit cannot be met while no node is viable */
     /* OVERDUE_SPLIT_BRAIN_TOTAL: the total when the limit began to apply. */
     int64_t initial_total_us;
 };
@@ -52,6 +54,11 @@ struct busy_checker {
     /* highest-ranked uncertain failure evicted from `timed` */
     struct ranked_failure uncertain;
     int64_t error_from_us, error_until_us; /* interval of the last EVENT_ERROR */
+    /* The times without any viable node (monitor_viable_nodes()), in which the run waited for a
+     * repair and not for a CPU: those that have ended, and the start of the current one. */
+    struct busy blocked;
+    bool is_blocked;
+    int64_t blocked_since_us;
     int timed_count;
     struct timed_failure timed[TIMED_FAILURES_MAX]; /* oldest first */
 };
@@ -66,6 +73,8 @@ bool busy_checker_handle_event(struct monitor *monitor, const struct event *even
  * Considers only time limits that started by planned_end_us.  Returns TIME_DISTANT_PAST if no
  * extension is needed. */
 int64_t busy_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
+/* Returns summary_of() the run, in which no downtime without a viable node counts as CPU wait. */
+struct summary busy_checker_summary(const struct monitor *monitor, int64_t now_us);
 /* Sets *out to the main failure, preferring a certain one.  Returns true if *out is certain.
  * Requires at least one failure. */
 bool busy_checker_main_failure(const struct monitor *monitor, struct ranked_failure *out);

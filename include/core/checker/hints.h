@@ -9,9 +9,6 @@ struct monitor;
 /* Explains that only the role "leader" counts, if no leader was elected but a node reported a role
  * such as "master". */
 bool hint_misnamed_role(const struct monitor *monitor, struct text *out);
-/* Explains how to specify the voters, if non-voting nodes may be the reason that no leader was
- * elected. */
-bool hint_non_voters(const struct monitor *monitor, struct text *out);
 /* Writes the first hint that applies to a node program.  If none applies and no node reported a
  * role or sent the message type of --set leader-sends, lists the message types that were sent. */
 bool hint_for_program(const struct monitor *monitor, struct text *out);

@@ -94,6 +94,9 @@ struct unchecked monitor_unchecked(const struct monitor *self, int64_t now_us);
  * threads engine, a liveness violation of the built-in election depends on machine load, so it
  * fails the run only if strict_liveness or an explicit recovery limit is set. */
 bool monitor_violation_fails_run(const struct monitor *self, const struct event *violation);
+/* Returns the nodes that the faults leave able to lead or to follow a leader.  If there are none,
+ * as without a majority, no amount of CPU or time can end an outage. */
+struct node_set monitor_viable_nodes(const struct monitor *self);
 /* Writes a likely cause of a failure, such as a misnamed role.  Returns false if there is no
  * hint. */
 bool monitor_hint(const struct monitor *self, struct text *out);

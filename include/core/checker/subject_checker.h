@@ -33,7 +33,10 @@ struct subject_checker {
      * TIMED_FAILURE_CERTAIN. */
     struct timed_failure (*timed_failure)(const struct monitor *monitor,
                                           const struct event *violation);
-    /* Returns true if machine load cannot explain the current outage. */
+    /* Implements monitor_viable_nodes(); required. */
+    struct node_set (*viable_nodes)(const struct monitor *monitor);
+    /* Returns true if machine load cannot explain the current outage, even if there are viable
+     * nodes. */
     bool (*is_outage_certain)(const struct state *state);
 
     /* ---- end of the run ---- */

@@ -53,6 +53,7 @@ struct verdict {
     const struct subject *subject;
     uint64_t required;
     bool has_started;
+    bool is_blocked; /* the faults have left no viable node; see monitor_viable_nodes() */
     bool has_violation, has_expected_violation;
     int64_t max_downtime_us, first_leader_due_us, error_us;
     char gave_up[NOTE_BYTES]; /* see NOTE_GAVE_UP */

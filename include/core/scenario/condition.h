@@ -47,6 +47,7 @@ enum condition_flag {
     NEEDS_LEADER = 1 << 4,           /* cannot hold while the cluster is down */
     WAITS_AFTER_EXIT = 1 << 5,       /* the wait continues after all nodes have exited */
     HAS_CUSTOM_EXPLANATION = 1 << 6, /* the failure message does not list the leaders */
+    READS_BACK = 1 << 7, /* is decided by reading the writes back, which takes a leader */
 };
 
 /* X(symbol, listing, keyword, arguments, flags, argument syntax, help) */
@@ -235,8 +236,18 @@ bool condition_is_unsatisfiable(const struct condition_watch *self,
 struct condition_interval {
     int64_t from_us, until_us;
     bool needs_leader; /* the condition cannot hold while the cluster is down */
+    /* Unless this is empty, the condition cannot hold unless one of these nodes leads or follows a
+     * leader. */
+    struct node_set needed_nodes;
 };
 
+/* Returns true if more time could have helped.  `viable` is monitor_viable_nodes(). */
+static inline bool condition_interval_is_timed(const struct condition_interval *self,
+                                               struct node_set viable) {
+    return self->from_us < self->until_us &&
+           (set_is_empty(self->needed_nodes) ||
+            !set_is_empty(set_intersect(self->needed_nodes, viable)));
+}
 /* Returns the interval for a condition that was watched since `from_us` and failed at `now_us`. */
 struct condition_interval condition_failure_interval(const struct condition *self,
                                                      const struct condition_watch *watch,

@@ -25,6 +25,8 @@ struct missed_limit {
 
 /* Records an EVENT_BUSY. */
 void busy_handle_event(struct busy *self, const struct event *event);
+/* Records a span, which must not end before the last one. */
+void busy_add_span(struct busy *self, struct busy_span span);
 /* Returns the CPU wait time within an interval.  Waiting before time 0, while programs start,
  * counts only if from_us is negative. */
 int64_t busy_waited_us(const struct busy *self, int64_t from_us, int64_t until_us);

@@ -1,7 +1,8 @@
 /* Separates certain failures from those that machine load can explain.
  *
- * Lost writes, crashes and safety violations are always certain.  A missed time limit is uncertain
- * if busy_explains_overrun() it, so this module tracks the length of the overrun.  An EVENT_BUSY
+ * Lost writes, crashes and safety violations are always certain.  So is an outage for which the
+ * faults have left no majority.  Another missed time limit is uncertain if
+ * busy_explains_overrun() it, so this module tracks the length of the overrun.  An EVENT_BUSY
  * arrives after the delay that it reports, so the classification can change until the run ends.  It
  * depends only on events, so rechecking a trace gives the same result.
  */
@@ -66,34 +67,74 @@ static struct timed_failure timed_failure_from_violation(const struct monitor *m
 
 static struct timed_failure timed_failure_from_event(const struct monitor *monitor,
                                                      const struct event *event) {
-    if (event->kind == EVENT_VIOLATION)
-        return timed_failure_from_violation(monitor, event);
+    if (event->kind != EVENT_VIOLATION)
+        return (struct timed_failure){
+            .missed_limit.from_us = event->span_from_us,
+            .missed_limit.until_us = event->span_until_us,
+            .overdue = event->is_leaderless ? OVERDUE_OUTAGE : OVERDUE_UNTRACKED,
+            .needs_leader = event->is_leaderless,
+        };
 
-    return (struct timed_failure){
-        .missed_limit.from_us = event->span_from_us,
-        .missed_limit.until_us = event->span_until_us,
-        .overdue = event->is_leaderless ? OVERDUE_OUTAGE : OVERDUE_UNTRACKED,
-    };
+    /* Recovery is also violated by an old leader that is late in stepping down. */
+    struct timed_failure timed = timed_failure_from_violation(monitor, event);
+    timed.needs_leader |=
+        timed.overdue == OVERDUE_OUTAGE &&
+        !(event->property == PROPERTY_RECOVERY && monitor->state.availability.has_conflict);
+    return timed;
 }
 
-/* Returns true if the faults have left no nodes that could elect a leader. */
-static bool has_lost_quorum(const struct state *state) {
-    const struct node_set nodes = state_main_component(state);
-    if (!state->node[0].started)
-        return false;
-    return set_is_empty(nodes) ||
-           (state->cluster.policy == QUORUM_MAJORITY && !state_is_majority(state, nodes));
+/* ---- times without a viable node ---- */
+
+static void track_blocked(struct monitor *monitor) {
+    struct busy_checker *self = &monitor->busy;
+    const int64_t now_us = monitor->state.now_us;
+    const bool is_blocked = set_is_empty(monitor_viable_nodes(monitor));
+    if (is_blocked && !self->is_blocked)
+        self->blocked_since_us = now_us;
+    if (!is_blocked && self->is_blocked)
+        busy_add_span(&self->blocked, (struct busy_span){ self->blocked_since_us, now_us,
+                                                          now_us - self->blocked_since_us });
+    self->is_blocked = is_blocked;
+}
+
+/* Returns how much of an interval had no viable node. */
+static int64_t blocked_us(const struct busy_checker *self, int64_t from_us, int64_t until_us) {
+    const int64_t current_us =
+        self->is_blocked ? time_minus(until_us, time_max(from_us, self->blocked_since_us)) : 0;
+    return time_plus(busy_waited_us(&self->blocked, from_us, until_us), time_max(current_us, 0));
+}
+
+/* Returns true if no node was viable at the deadline, or for as long as the whole limit.  An outage
+ * may be reported only after the repair. */
+static bool was_blocked(const struct busy_checker *self, const struct missed_limit *miss) {
+    const int64_t end_us = time_max(miss->until_us, miss->overrun_until_us);
+    return blocked_us(self, time_minus(miss->until_us, US_PER_MS), miss->until_us) > 0 ||
+           blocked_us(self, miss->from_us, end_us) >= time_minus(miss->until_us, miss->from_us);
+}
+
+struct summary busy_checker_summary(const struct monitor *monitor, int64_t now_us) {
+    struct summary summary = summary_of(&monitor->state, now_us);
+    const struct outage *outage = &summary.longest_outage;
+    const int64_t certain_us =
+        blocked_us(&monitor->busy, outage->from_us, time_plus(outage->from_us, outage->length_us));
+
+    if (summary.downtime_us >= certain_us)
+        summary.waited_us[SUMMARY_DOWNTIME] =
+            time_min(summary.waited_us[SUMMARY_DOWNTIME], summary.downtime_us - certain_us);
+    if (summary.app.downtime_us >= certain_us)
+        summary.app.waited_us =
+            time_min(summary.app.waited_us, summary.app.downtime_us - certain_us);
+    return summary;
 }
 
 static bool is_certain(const struct monitor *monitor, const struct timed_failure *timed) {
     const struct subject_checker *checker = subject_checker_of(monitor->state.subject);
     if (monitor->header.engine != ENGINE_THREADS ||
-        timed->missed_limit.from_us >= timed->missed_limit.until_us)
+        timed->missed_limit.from_us >= timed->missed_limit.until_us ||
+        (timed->needs_leader && monitor->busy.is_blocked))
         return true;
-    if (timed->overdue != OVERDUE_OUTAGE)
-        return false;
-    return checker->is_outage_certain != NULL ? checker->is_outage_certain(&monitor->state)
-                                              : has_lost_quorum(&monitor->state);
+    return timed->overdue == OVERDUE_OUTAGE && checker->is_outage_certain != NULL &&
+           checker->is_outage_certain(&monitor->state);
 }
 
 /* ---- measuring the overrun ---- */
@@ -178,9 +219,9 @@ static void classify_failure(const struct monitor *monitor, const struct timed_f
     const bool has_lasted =
         timed->overdue == OVERDUE_SPLIT_BRAIN_TOTAL &&
         miss->overrun_until_us > time_plus(miss->until_us, SPLIT_BRAIN_OVERRUN_MAX_US);
-    keep_higher_rank(!has_lasted && busy_explains_overrun(&monitor->state.busy, miss) ? uncertain
-                                                                                      : certain,
-                     &timed->failure);
+    const bool is_explained = !has_lasted && busy_explains_overrun(&monitor->state.busy, miss) &&
+                              !(timed->needs_leader && was_blocked(&monitor->busy, miss));
+    keep_higher_rank(is_explained ? uncertain : certain, &timed->failure);
 }
 
 bool busy_checker_main_failure(const struct monitor *monitor, struct ranked_failure *out) {
@@ -219,6 +260,9 @@ bool busy_checker_handle_event(struct monitor *monitor, const struct event *even
         self->error_from_us = event->span_from_us;
         self->error_until_us = event->span_until_us;
     }
+
+    if (event->kind != EVENT_SEND && event->kind != EVENT_DELIVER && event->kind != EVENT_DROP)
+        track_blocked(monitor);
 
     /* Downtime added by a later fault is irrelevant to an earlier deadline. */
     const bool is_fault = event->kind == EVENT_COMMAND && command_is_fault(&event->command);

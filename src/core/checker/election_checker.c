@@ -12,6 +12,7 @@
 #include "core/checker/unchecked.h"
 #include "core/checker/violations.h"
 #include "core/trace/availability.h"
+#include "core/trace/cuts.h"
 #include "core/trace/event.h"
 #include "core/trace/property.h"
 #include "core/trace/state.h"
@@ -44,6 +45,16 @@ static struct timed_failure election_timed_failure(const struct monitor *monitor
         return TIMED_FAILURE_CERTAIN;
     return timed_failure_from_limit(monitor->liveness.bound_us, event_violation_start_us(violation),
                                     OVERDUE_OUTAGE);
+}
+
+static struct node_set election_viable_nodes(const struct monitor *monitor) {
+    const struct state *state = &monitor->state;
+    if (state->cluster.policy == QUORUM_NONE || state_quorum_is_pending(state))
+        return state_running(state);
+
+    const struct cuts cuts = state_effective_cuts(state);
+    const struct node_set group = state_largest_group(state, &cuts, state_running(state));
+    return state_is_quorum(state, group) ? group : SET_EMPTY;
 }
 
 /* Returns the recovery deadline if its timer started by planned_end_us, or TIME_DISTANT_PAST. */
@@ -83,6 +94,7 @@ const struct subject_checker election_checker_ops = {
     .after_event = election_after_event,
     .handle_time = election_handle_time,
     .timed_failure = election_timed_failure,
+    .viable_nodes = election_viable_nodes,
     .pending_until_us = election_pending_until_us,
     .unchecked = election_unchecked,
 };

@@ -17,7 +17,9 @@ bool hint_misnamed_role(const struct monitor *monitor, struct text *out) {
     return true;
 }
 
-bool hint_non_voters(const struct monitor *monitor, struct text *out) {
+/* Explains how to specify the voters, if non-voting nodes may be the reason that no leader was
+ * elected. */
+static bool hint_non_voters(const struct monitor *monitor, struct text *out) {
     const struct node_set never_candidates =
         set_minus(monitor->programs.suspected_non_voters, monitor->programs.past_candidates);
     if (set_is_empty(never_candidates))

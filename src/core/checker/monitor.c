@@ -300,6 +300,12 @@ int64_t monitor_pending_until_us(const struct monitor *self, int64_t planned_end
         busy_checker_pending_until_us(self, planned_end_us));
 }
 
+struct node_set monitor_viable_nodes(const struct monitor *self) {
+    if (!self->state.node[0].started || !state_is_ready(&self->state))
+        return set_all(self->state.cluster.node_count);
+    return subject_checker_of(self->state.subject)->viable_nodes(self);
+}
+
 bool monitor_hint(const struct monitor *self, struct text *out) {
     const struct subject_checker *checker = subject_checker_of(self->state.subject);
     return checker->hint != NULL && checker->hint(self, out);

@@ -749,14 +749,23 @@ static int64_t recovery_deadline_us(const struct monitor *monitor, const struct 
     return time_max(quiescent_us, since_us) + monitor->header.programs.recover_us;
 }
 
-static void record_partition_kind(struct program_checker *self, const struct cuts *cuts) {
-    self->stuck_partition = cuts_are_clean(cuts) ? STUCK_NONE : STUCK_PARTIAL;
-    for (uint8_t from = 0; from < cuts->node_count; from++) {
-        for (uint8_t to = 0; to < from; to++) {
-            if (cuts_can_reach(cuts, from, to) != cuts_can_reach(cuts, to, from))
-                self->stuck_partition = STUCK_ONE_WAY;
-        }
+/* Only links between running nodes matter.  Check-quorum helps against a one-way partition only if
+ * some node still claims to lead. */
+static void record_partition_kind(struct program_checker *self, const struct state *state) {
+    const struct node_set running = state_running(state);
+    bool is_one_way = false, is_partial = false;
+    for (struct node_set rest = running; !set_is_empty(rest);) {
+        const uint8_t node = set_pop(&rest);
+        const struct node_set peers = cuts_two_way_peers(&state->cuts, node);
+        const struct node_set reached = set_minus(running, state->cuts.blocked[node]);
+        is_one_way |= !set_is_empty(set_minus(reached, peers));
+        is_partial |= !set_is_empty(set_minus(state_component(state, node), peers));
     }
+
+    const bool has_claimant = !set_is_empty(set_intersect(state_claimants(state), running));
+    self->stuck_partition = is_one_way && has_claimant ? STUCK_ONE_WAY
+                            : is_partial               ? STUCK_PARTIAL
+                                                       : STUCK_NONE;
 }
 
 static bool leader_reaches_any(const struct state *state, struct node_set nodes) {
@@ -812,7 +821,7 @@ static void check_recovery(struct monitor *monitor, int64_t now_us) {
 
     monitor->programs.reported_leaderless_us = leaderless_since_us(&monitor->programs, &now);
     record_suspected_non_voters(monitor, deadline_us);
-    record_partition_kind(&monitor->programs, &monitor->state.cuts);
+    record_partition_kind(&monitor->programs, &monitor->state);
     struct text text =
         violations_add_overdue(&monitor->found, deadline_us, PROPERTY_RECOVERY, "nobody leads");
     const struct node_set leaders = state_running_leaders(&monitor->state, deadline_us + 1);
@@ -1081,10 +1090,25 @@ struct unchecked program_checker_unchecked(const struct monitor *monitor, int64_
     return out;
 }
 
+/* A program is assumed to need a majority, unless a node has led without one. */
+static struct node_set viable_nodes(const struct monitor *monitor) {
+    const struct state *state = &monitor->state;
+    struct node_set nodes = state_running(state);
+    if (!monitor->programs.elects_without_majority && !state->minority_elects) {
+        const struct cuts cuts = state_effective_cuts(state);
+        nodes = state_largest_group(state, &cuts, nodes);
+        if (!state_is_majority(state, nodes))
+            return SET_EMPTY;
+    }
+
+    return set_is_empty(set_intersect(nodes, state_electable(state))) ? SET_EMPTY : nodes;
+}
+
 const struct subject_checker program_checker_ops = {
     .after_event = program_checker_handle_event,
     .handle_time = program_checker_handle_time,
     .timed_failure = program_checker_timed_failure,
+    .viable_nodes = viable_nodes,
     .pending_until_us = program_checker_pending_until_us,
     .unchecked = program_checker_unchecked,
     .hint = hint_for_program,

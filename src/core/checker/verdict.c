@@ -7,6 +7,7 @@
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
+#include "core/checker/busy_checker.h"
 #include "core/checker/monitor.h"
 #include "core/checker/subject_checker.h"
 #include "core/checker/unchecked.h"
@@ -64,10 +65,11 @@ struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, uint64_
         .exit = monitor->verdict.exit,
         .failure = monitor->main_failure,
         .counts = monitor->verdict,
-        .summary = summary_of(state, now_us),
+        .summary = busy_checker_summary(monitor, now_us),
         .unchecked = monitor_unchecked(monitor, now_us),
         .subject = state->subject,
         .has_started = state_is_ready(state),
+        .is_blocked = set_is_empty(monitor_viable_nodes(monitor)),
         .has_expected_violation = monitor->has_expected_violation,
         .max_downtime_us = monitor->header.max_downtime_us,
         .first_leader_due_us = state_first_leader_due_us(state, monitor->header.max_downtime_us),
@@ -316,13 +318,14 @@ const char *verdict_caveat(const struct verdict *self) {
     const struct unchecked *unchecked = &self->unchecked;
     const bool is_decided = self->exit == EXIT_PASS || self->exit == EXIT_VIOLATED;
 
-    if (self->cause == CAUSE_GAVE_UP)
+    if (self->cause == CAUSE_GAVE_UP && !self->is_blocked)
         return "The run timed out while waiting. To wait longer, use --set wait-timeout=DUR.";
     if (is_decided && unchecked->custom != NULL && unchecked->custom->caveat != NULL)
         return unchecked->custom->caveat;
     if (self->cause == CAUSE_PASSED &&
         unchecked->reason[PROPERTY_RECOVERY] == UNCHECKED_NEEDS_RECOVER &&
         self->summary.leadership == LEADERSHIP_VACANT)
-        return "The run ended without a leader. To require one, use --recover.";
+        return self->is_blocked ? "The run ended without a leader."
+                                : "The run ended without a leader. To require one, use --recover.";
     return "";
 }

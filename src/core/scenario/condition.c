@@ -892,6 +892,31 @@ static bool needs_broken_node(const struct condition *self, const struct conditi
                           self->kind == CONDITION_AGREEMENT);
 }
 
+/* Returns condition_interval.needed_nodes. */
+static struct node_set needed_nodes(const struct condition *self,
+                                    const struct condition_watch *watch, const struct state *state,
+                                    int64_t now_us) {
+    const struct node_set named = set_intersect(resolve(self, WHO, watch, state, now_us),
+                                                resolve(self, AMONG, watch, state, now_us));
+    if (self->kind == CONDITION_READY || self->kind == CONDITION_AGREEMENT)
+        return set_intersect(named, state_electable(state));
+
+    const bool needs_one = self->kind == CONDITION_LEADER || expects_status(self, STATUS_LEADER) ||
+                           condition_has_flag(self, READS_BACK) || watch->has_requested_measurement;
+    return needs_one ? named : SET_EMPTY;
+}
+
+/* Returns true if no leader could reach all running nodes of `nodes`. */
+static bool are_separated(const struct state *state, struct node_set nodes) {
+    const struct node_set running = set_intersect(nodes, state_running(state));
+    for (uint8_t leader = 0; leader < state->cluster.node_count; leader++) {
+        if (set_is_empty(set_minus(running, agreement_reachable_from(state, leader))))
+            return false;
+    }
+
+    return true;
+}
+
 struct condition_interval condition_failure_interval(const struct condition *self,
                                                      const struct condition_watch *watch,
                                                      const struct state *state, int64_t from_us,
@@ -904,6 +929,11 @@ struct condition_interval condition_failure_interval(const struct condition *sel
         needs_broken_node(self, watch, state, now_us))
         return not_timing_related;
 
+    const struct node_set needed = needed_nodes(self, watch, state, now_us);
+    if ((self->kind == CONDITION_READY || self->kind == CONDITION_AGREEMENT) &&
+        are_separated(state, needed))
+        return not_timing_related;
+
     /* Slowness can cause an election, but cannot let a minority win it. */
     if (self->kind == CONDITION_NEVER &&
         leads_in_minority(state, resolve(self, AMONG, watch, state, now_us), now_us))
@@ -913,13 +943,15 @@ struct condition_interval condition_failure_interval(const struct condition *sel
         const struct outage outage = longest_outage(watch, state, now_us);
         const int64_t limit_us = timers_duration_us(&state->cluster.timers, self->limit);
         if (outage.length_us >= limit_us)
-            return (struct condition_interval){ outage.from_us, outage.from_us + limit_us, true };
+            return (struct condition_interval){ outage.from_us, outage.from_us + limit_us,
+                                                .needs_leader = true };
     }
 
     /* For a `for D` condition, only the events just before the failure are relevant. */
     if (self->is_sustained)
         from_us = time_max(now_us - state->cluster.timers.vote_timeout_us, 0);
-    return (struct condition_interval){ time_min(from_us, now_us - 1), now_us, needs_leader };
+    return (struct condition_interval){ time_min(from_us, now_us - 1), now_us, needs_leader,
+                                        needed };
 }
 
 /* Appends the leaders and their terms. */
@@ -954,10 +986,12 @@ static void explain_leader(const struct condition *self, const struct condition_
         return;
 
     /* With polling, the new leader is often seen to step down before the old one is seen to
-     * lead. */
-    const bool has_stepped_down = self->is_sustained && set_is_empty(leaders) &&
-                                  now_us > watch->started_us && state->node[old].live &&
-                                  state->node[old].revived_us != TIME_DISTANT_PAST;
+     * lead.  A leader that a fault has hit did not give up. */
+    const uint8_t last = state->availability.failovers.leader;
+    const bool has_stepped_down =
+        self->is_sustained && set_is_empty(leaders) && now_us > watch->started_us &&
+        state->node[old].live && state->node[old].revived_us != TIME_DISTANT_PAST && last != old &&
+        set_has(state_component(state, old), last) && state_can_elect(state);
     if (set_has(leaders, old))
         text_append(out, "; the old leader has taken the lead back, which is right only where "
                          "preemption is intended");

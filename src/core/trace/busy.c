@@ -33,14 +33,18 @@ static void merge_cheapest_pair(struct busy *self, int64_t now_us) {
     self->span_count--;
 }
 
-void busy_handle_event(struct busy *self, const struct event *event) {
+void busy_add_span(struct busy *self, struct busy_span span) {
     if (self->span_count == BUSY_SPANS_MAX)
-        merge_cheapest_pair(self, event->t_us);
+        merge_cheapest_pair(self, span.until_us);
 
     /* An untrusted trace may have overlapping or inverted spans. */
     const int64_t last_us = self->span_count > 0 ? self->span[self->span_count - 1].until_us : 0;
-    const int64_t from_us = time_min(time_max(event->span_from_us, last_us), event->t_us);
-    self->span[self->span_count++] = (struct busy_span){ from_us, event->t_us, event->cpu_wait_us };
+    span.from_us = time_min(time_max(span.from_us, last_us), span.until_us);
+    self->span[self->span_count++] = span;
+}
+
+void busy_handle_event(struct busy *self, const struct event *event) {
+    busy_add_span(self, (struct busy_span){ event->span_from_us, event->t_us, event->cpu_wait_us });
 }
 
 int64_t busy_share_us(int64_t us, int64_t part, int64_t whole) {

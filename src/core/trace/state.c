@@ -222,6 +222,16 @@ struct node_set state_running(const struct state *self) {
     return set;
 }
 
+struct node_set state_survivors(const struct state *self) {
+    struct node_set set = state_running(self);
+    for (uint8_t i = 0; i < self->cluster.node_count; i++) {
+        const struct state_node *n = &self->node[i];
+        if (!n->live && (n->is_restarting || n->stop_cause == STOP_BY_PEER))
+            set = set_with(set, i);
+    }
+    return set;
+}
+
 struct node_set state_wiped(const struct state *self) {
     struct node_set wiped = SET_EMPTY;
     for (uint8_t i = 0; i < self->cluster.node_count; i++) {
@@ -442,10 +452,15 @@ struct node_set state_component(const struct state *self, uint8_t node) {
 }
 
 struct node_set state_main_component(const struct state *self) {
+    return state_largest_group(self, &self->cuts, state_running(self));
+}
+
+struct node_set state_largest_group(const struct state *self, const struct cuts *cuts,
+                                    struct node_set nodes) {
     /* A joining node has no vote, so it only breaks ties. */
-    struct node_set best = SET_EMPTY, left = state_running(self);
+    struct node_set best = SET_EMPTY, left = nodes;
     while (!set_is_empty(left)) {
-        const struct node_set group = state_component(self, set_first(left));
+        const struct node_set group = cuts_group(cuts, nodes, set_first(left));
         const int more_votes = state_count_votes(self, group) - state_count_votes(self, best);
         if (more_votes > 0 || (more_votes == 0 && set_count(group) > set_count(best)))
             best = group;

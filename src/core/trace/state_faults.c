@@ -35,6 +35,19 @@ bool state_link_is_reliable(const struct state *self, uint8_t from, uint8_t to) 
            self->link_fault_ppm[fault_index(COMMAND_REORDER)][from][to] == 0;
 }
 
+struct cuts state_effective_cuts(const struct state *self) {
+    const int loss = fault_index(COMMAND_LOSS);
+    struct cuts cuts = self->cuts;
+    for (uint8_t from = 0; from < cuts.node_count; from++) {
+        for (uint8_t to = 0; to < cuts.node_count; to++) {
+            if (to != from && self->link_fault_ppm[loss][from][to] >= PPM_PER_ONE)
+                cuts.blocked[from] = set_with(cuts.blocked[from], to);
+        }
+    }
+
+    return cuts;
+}
+
 bool state_reflects_command(const struct state *self, const struct command *command) {
     /* Try the command on a copy: a cut or heal is in place if it changes nothing. */
     struct cuts cuts = self->cuts;

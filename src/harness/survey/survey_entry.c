@@ -373,7 +373,8 @@ static bool describe_run(const struct campaign_run *run, struct entry *entry,
     if (survey_row_tests_service(row) && row->service.closed_us > 0 && !entry->is_skipped)
         describe_service(run, entry, advice);
 
-    if (entry->cause == CAUSE_GAVE_UP && survey_row_failed_phase(row) == SURVEY_PHASE_COUNT)
+    if (entry->cause == CAUSE_GAVE_UP && survey_row_failed_phase(row) == SURVEY_PHASE_COUNT &&
+        row->phase[PHASE_BASELINE].from_us > 0 && !run->result.verdict.is_blocked)
         text_append(&advice->recommendations, SURVEY_TIMEOUT_ADVICE "\n");
 
     /* What the subject knows about the failure, such as a lost majority, replaces other advice,

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "core/checker/busy_checker.h"
 #include "core/scenario/statement.h"
 #include "harness/survey/survey_checks.h"
 #include "harness/survey/survey_faults.h"
@@ -177,10 +178,15 @@ static bool fail_phase(const struct row_step *self, struct phase_evidence *phase
     return end_phase(self, phase, accepts(self, checks) ? PHASE_ACCEPTED : PHASE_FAILED);
 }
 
+/* Returns true if the system has no majority left, or no node that could lead. */
+static bool is_blocked(const struct row_step *self) {
+    return !self->system->has_store && set_is_empty(monitor_viable_nodes(self->monitor));
+}
+
 /* Returns how long the nodes have waited for a CPU, if that can explain the delay. */
 static int64_t cpu_wait_us(const struct row_step *self, const struct phase_evidence *phase) {
     const struct node_set broken = health_broken_nodes(self->state, self->now_us);
-    if (!set_is_empty(set_intersect(broken, phase->unhealthy_nodes)) ||
+    if (is_blocked(self) || !set_is_empty(set_intersect(broken, phase->unhealthy_nodes)) ||
         (!self->system->has_store && health_is_outage_certain(self->state) &&
          phase->served.first_us == TIME_NEVER))
         return 0;
@@ -217,7 +223,7 @@ static uint32_t missed_checks(const struct row_step *self, const struct phase_ev
 }
 
 /* Records the problem of a phase whose deadline has passed.  Returns true if that is a failure,
- * which it is not if the deadline was only assumed. */
+ * which it is not if the deadline was only assumed and more time might help. */
 static bool record_problem(const struct row_step *self, struct phase_evidence *phase,
                            enum phase_problem problem) {
     const bool is_deadline_configured =
@@ -232,7 +238,7 @@ static bool record_problem(const struct row_step *self, struct phase_evidence *p
         cpu_wait_us(self, phase) > MAX_EXTENSIONS * phase->timeout_us &&
         ((problem == PROBLEM_UNHEALTHY && !self->system->has_store) ||
          !health_is_any_client_served(self->state, HEALTH_PERSISTENT_US, self->now_us));
-    return is_deadline_configured && !awaits_store && !phase->was_overloaded;
+    return (is_deadline_configured || is_blocked(self)) && !awaits_store && !phase->was_overloaded;
 }
 
 static bool end_phase_at_deadline(const struct row_step *self, struct phase_evidence *phase,
@@ -849,7 +855,7 @@ static bool crash_leader(const struct row_step *self) {
     if (tokens->lock[0].has_token && tokens->wiped_us > tokens->lock[0].acquired_us)
         text_append(&statements, "\ncrash store\nwipe store\nrevive store");
 
-    row->summary = summary_of(self->state, self->now_us);
+    row->summary = busy_checker_summary(self->monitor, self->now_us);
     service_log_close(&row->service, self->state, self->now_us);
     begin_phase(self, PHASE_LAST_STEP, timeout_us(self, 0));
     return run_statements(self, statements.data, statements.data);
@@ -1131,7 +1137,7 @@ struct survey_action survey_row_advance(struct survey_row *self, const struct mo
     }
 
     if (!survey_row_has_last_step(self))
-        self->summary = summary_of(&monitor->state, now_us);
+        self->summary = busy_checker_summary(monitor, now_us);
     service_log_close(&self->service, &monitor->state, now_us);
     return (struct survey_action){ .kind = SURVEY_END };
 }

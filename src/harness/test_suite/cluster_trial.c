@@ -47,6 +47,9 @@ static void track_injections(void *context, struct run *run, const struct event 
     struct trial_observer *self = context;
     struct cluster_trial *trial = self->trial;
     const struct runner *runner = &run_session(run)->runner;
+    trial->has_final_takeover |=
+        trial->has_reached_final_crash &&
+        (event->kind == EVENT_LEASE || (event->kind == EVENT_EXPECT && event->met));
     if (event->kind != EVENT_COMMAND || runner->stage != STAGE_EFFECT)
         return;
 

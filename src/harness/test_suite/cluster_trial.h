@@ -8,7 +8,8 @@
 struct cluster_trial {
     struct schedule schedule; /* after the run, holds only the faults that were injected */
     bool has_reached_final_crash;
-    bool has_lost_node; /* a node did not rejoin, which ended the run */
+    bool has_final_takeover; /* another node has led since that crash */
+    bool has_lost_node;      /* a node did not rejoin, which ended the run */
 };
 
 /* Enables the features in `header` that the schedule's faults require. */

@@ -173,7 +173,7 @@ static const char *reason_of(struct results *results, const struct campaign_run 
     if (!is_late || run->result.leader_wait_timed_out)
         return results_copy_string(results, verdict_reason(&run->result.verdict, NULL).data);
 
-    return trial_of(run)->has_reached_final_crash
+    return trial_of(run)->has_reached_final_crash && !trial_of(run)->has_final_takeover
                ? "no other node took over after a crash of the leader"
                : "the cluster did not recover in time";
 }

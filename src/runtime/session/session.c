@@ -138,13 +138,13 @@ static void report_expectation(struct session *self, const struct runner_action 
     memcpy(event.statement, result->text, sizeof event.statement);
 
     /* A busy machine can explain a failure only in real time. */
-    if (!result->is_met && self->header.engine == ENGINE_THREADS) {
+    if (!result->is_met && self->header.engine == ENGINE_THREADS &&
+        condition_interval_is_timed(&result->interval, monitor_viable_nodes(&self->monitor))) {
         event.span_from_us = result->interval.from_us;
         event.span_until_us = result->interval.until_us;
         event.is_leaderless = result->interval.needs_leader;
         /* What the expectation waited for may have been the effect of the fault. */
-        event.is_unexecuted |=
-            self->monitor.faults == FAULTS_ALL_MISSED && event.span_from_us < event.span_until_us;
+        event.is_unexecuted |= self->monitor.faults == FAULTS_ALL_MISSED;
     }
 
     process_event(self, &event);

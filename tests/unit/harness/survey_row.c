@@ -164,6 +164,25 @@ TEST(load_exempts_neither_a_majority_that_has_exited_nor_a_leader_that_keeps_ser
            "leadership did not move [...]\n");
 }
 
+TEST(without_a_majority_neither_load_nor_a_guessed_deadline_makes_a_row_inconclusive) {
+    SCRIPT(describe_result,
+           "db kill: pair, quorum, busy 0.9 => FAIL: no node took over within 46.0 s[...] > only 1 "
+           "of 2 voters[...]\n"
+           "db partition: pair, quorum, busy 0.9 => FAIL: no node took over within 46.0 s[...]\n"
+           "db kill: pair, quorum, assumed, A leads 47, K writes 47 => FAIL: [...]\n"
+           "db kill: pair, busy 0.9, B leads 190, K writes 190 => INCONCLUSIVE: [...] CPU "
+           "contention [...]\n"
+           "db kill: quorum, busy 0.9, B leads 190, K writes 190 => INCONCLUSIVE: [...] CPU "
+           "contention [...]\n");
+}
+
+TEST(load_does_not_exempt_the_downtime_while_all_nodes_are_down) {
+    SCRIPT(
+        describe_verdict,
+        "db kill-all [downtime<=3s]: busy 0.9, A leads 9, K writes 9 => FAIL: downtime [...]\n"
+        "db kill-all: max-downtime 3, busy 0.9, A leads 9, K writes 9 => FAIL: an outage [...]\n");
+}
+
 TEST(load_does_not_exempt_a_split_brain_that_lasts_however_long_the_wait) {
     SCRIPT(describe_result, "partition: busy 1, A works 0, B works 5 => FAIL: [...]\n");
 }

@@ -6,6 +6,7 @@
 #include "core/checker/monitor.h"
 #include "core/checker/verdict.h"
 #include "core/network/make_event.h"
+#include "core/scenario/condition.h"
 #include "core/scenario/statement.h"
 #include "systems/subject/system_subjects.h"
 #include "systems/subject/trace/events.h"
@@ -210,4 +211,37 @@ TEST(a_client_is_starved_once_another_has_long_been_served) {
     serve(2000);
     assert_true(health_client_is_starved(&monitor.state, B));
     assert_false(health_client_is_starved(&monitor.state, A));
+}
+
+/* Returns true if the machine's load could be why the condition has failed. */
+static bool may_be_late(const char *text) {
+    struct condition condition;
+    struct condition_watch watch;
+    struct statement_error error;
+    assert_true(condition_parse(text, 3, &condition, &error));
+    condition_watch_init(&watch, &monitor.state);
+
+    const struct condition_interval interval =
+        condition_failure_interval(&condition, &watch, &monitor.state, 0, now_us);
+    return condition_interval_is_timed(&interval, monitor_viable_nodes(&monitor));
+}
+
+TEST(load_exempts_no_condition_on_nodes_that_are_cut_off_from_a_majority) {
+    static const char *const conditions[] = { "ready",         "ready C",   "leader in C",
+                                              "role C leader", "agreement", "nothing lost" };
+    begin();
+    text_copy(system_setup(&monitor.header)->advice[ADVICE_NO_MAJORITY], ADAPTER_ADVICE_BYTES,
+              "add one");
+    serve(1000);
+    for (size_t i = 0; i < COUNT_OF(conditions); i++)
+        assert_true(may_be_late(conditions[i]));
+
+    submit("isolate C");
+    for (size_t i = 0; i < COUNT_OF(conditions); i++)
+        assert_int_equal(may_be_late(conditions[i]), text_equal(conditions[i], "nothing lost"));
+    assert_true(may_be_late("leader in B") && may_be_late("ready A B"));
+
+    submit("isolate B");
+    assert_false(may_be_late("nothing lost") || may_be_late("leader in B"));
+    assert_true(may_be_late("no leader") && may_be_late("role A follower"));
 }

@@ -402,6 +402,78 @@ TEST(a_setting_is_advised_unless_all_nodes_have_it) {
     assert_non_null(strstr(quoted_advice, "Set appendonly"));
 }
 
+static void gives_reason(uint8_t node, enum match_class class, const char *text) {
+    struct event event = line_of(node, class, text);
+    system_event(&event)->is_step_down_reason = true;
+    system_event(&event)->min_lines = 8;
+    fold(&event);
+}
+
+/* A leads, and is cut off at 3 s. */
+static void isolate_leader(void) {
+    start_and_be_ready();
+    set_role(A, ROLE_LEADER);
+    submit("isolate A");
+}
+
+TEST(why_the_leader_stepped_down_comes_before_exits_and_earlier_lines_even_if_routine) {
+    isolate_leader();
+    logs(B, MATCH_OBSTACLE, "stuck");
+    logs(B, MATCH_OBSTACLE, "store is slow");
+    logs(C, MATCH_SYMPTOM, "noise");
+    exits(C, "");
+    gives_reason(A, MATCH_ROUTINE, "store is gone");
+    gives_reason(A, MATCH_EVENT, "still demoting");
+    check(false);
+    assert_string_equal(quoted(), "A 8.0 s: store is gone\n"
+                                  "C 7.0 s: exited with status 2\n"
+                                  "B 4.0 s: stuck\n");
+    assert_string_equal(quoted_with(EXIT_PASS), "");
+}
+
+TEST(only_a_node_that_has_led_since_its_start_can_give_a_reason) {
+    isolate_leader();
+    gives_reason(B, MATCH_EVENT, "follower");
+    submit("kill A");
+    put(EVENT_START, A);
+    gives_reason(A, MATCH_EVENT, "restarted");
+    check(false);
+    assert_string_equal(quoted(), "");
+}
+
+TEST(a_reason_may_be_logged_after_the_check_has_failed) {
+    isolate_leader();
+    set_role(A, ROLE_FOLLOWER);
+    check(false);
+    submit("heal");
+    gives_reason(A, MATCH_EVENT, "demoted");
+    assert_string_equal(quoted(), "A 8.0 s: demoted\n");
+}
+
+TEST(a_reason_outlasts_the_repair_but_not_a_fault_under_the_next_leader) {
+    for (int has_next_fault = 0; has_next_fault <= 1; has_next_fault++) {
+        isolate_leader();
+        gives_reason(A, MATCH_EVENT, "demoted");
+        set_role(A, ROLE_FOLLOWER);
+        set_role(B, ROLE_LEADER);
+        check(true);
+        submit("heal");
+        submit(has_next_fault ? "kill B" : "heal");
+        check(false);
+        assert_string_equal(quoted(), has_next_fault ? "" : "A 4.0 s: demoted\n");
+    }
+}
+
+TEST(a_step_down_after_a_later_fault_does_not_explain_an_earlier_failure) {
+    start_and_be_ready();
+    set_role(A, ROLE_LEADER);
+    check(false);
+    submit("isolate A");
+    gives_reason(A, MATCH_EVENT, "demoted");
+    check(true);
+    assert_string_equal(quoted(), "");
+}
+
 static void fail_after(const char *fault, const char *another, const char *remedy) {
     start_and_be_ready();
     text_copy(system_setup(&header)->advice[ADVICE_NO_MAJORITY], ADAPTER_ADVICE_BYTES, remedy);
@@ -457,4 +529,16 @@ TEST(an_old_leader_that_replaces_a_healthy_successor_is_named) {
         assert_int_equal(strstr(facts(), "the old leader A took over again from B") != NULL,
                          is_healthy);
     }
+}
+
+TEST(a_successor_with_a_bad_link_is_not_called_connected) {
+    isolate_leader();
+    set_role(A, ROLE_FOLLOWER);
+    set_role(B, ROLE_LEADER);
+    submit("heal");
+    submit("delay 5s");
+    set_role(B, ROLE_FOLLOWER);
+    set_role(A, ROLE_LEADER);
+    check(false);
+    assert_string_equal(facts(), "");
 }

@@ -1,6 +1,6 @@
 /* Facts about the topology and the roles that help to explain a failed run without any log.
  *
- * They are computed from events, and never affect the verdict.
+ * They are computed from events.  Only the lack of a majority affects the verdict.
  */
 #pragma once
 
@@ -28,6 +28,10 @@ struct failure_context {
      * and the largest group of them that was.  Otherwise both are empty. */
     struct node_set voters, voters_left;
     bool has_failed;
+    int64_t majority_lost_us;           /* since when no majority has been connected, or 0 */
+    int64_t previous_us;                /* time of the last event */
+    bool had_no_majority, was_all_down; /* at some time */
+    bool had_restart;                   /* of a node or its server, at some time */
 
     struct node_set past_leaders;
     struct node_set successor; /* the last sole leader that was not faulty, if any */
@@ -38,3 +42,9 @@ struct failure_context {
 
 /* Applies an event.  `is_failure` is true if it is a failed or undecided check. */
 void failure_context_handle_event(struct state *state, const struct event *event, bool is_failure);
+
+/* Returns the group of connected, surviving nodes with the most votes.  Links that lose or block
+ * every packet count as cut. */
+struct node_set failure_context_main_group(const struct state *state);
+/* Returns true if that group is no majority, and the system is not seen to do without one. */
+bool failure_context_lacks_majority(const struct state *state);

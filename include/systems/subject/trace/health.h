@@ -93,6 +93,8 @@ struct node_set health_unhealthy_nodes(const struct state *state, struct node_se
 const struct member_health *health_of(const struct state *state, uint8_t node);
 /* Returns the nodes whose server has exited and is still down, or keeps exiting. */
 struct node_set health_exited_nodes(const struct state *state);
+/* Returns state_survivors() without health_exited_nodes(). */
+struct node_set health_surviving_nodes(const struct state *state);
 /* Returns the unhealthy nodes that machine load cannot explain.  These are the nodes of
  * health_exited_nodes(), and the nodes whose comparisons keep failing without progress while
  * clients are served. */

@@ -55,6 +55,7 @@ struct timed_failure app_checker_timed_failure(const struct monitor *monitor) {
 
     struct timed_failure failure =
         timed_failure_from_limit(last->length_us, last->until_us, OVERDUE_UNTRACKED);
+    failure.needs_leader = true;
     if (last->symptom != APP_SYMPTOM_SLOW)
         return failure;
 

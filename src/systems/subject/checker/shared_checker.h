@@ -49,6 +49,8 @@ PRIVATE_DATA_FITS(struct system_monitor, struct monitor);
 /* Tracks damaged disks, ineffective faults and failed actions.  Call before the event is applied to
  * the state. */
 void shared_checker_before_event(struct monitor *monitor, const struct event *event);
+/* Implements monitor_viable_nodes().  For a service, the voters are those of its lock store. */
+struct node_set shared_checker_viable_nodes(const struct monitor *monitor);
 /* Appends a hint for a failed run: the unhealthy members, why no node seems to lead, or the last
  * warning.  Returns false if there is no hint. */
 bool shared_checker_describe_hint(const struct monitor *monitor, struct text *out);

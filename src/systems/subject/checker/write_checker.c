@@ -348,6 +348,7 @@ const struct subject_checker system_checker_ops = {
     .after_event = after_event,
     .handle_time = check_deadlines,
     .timed_failure = timed_failure_of,
+    .viable_nodes = shared_checker_viable_nodes,
     .is_outage_certain = health_is_outage_certain,
     .pending_until_us = pending_until_us,
     .unchecked = find_unchecked,

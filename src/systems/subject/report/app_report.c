@@ -30,8 +30,7 @@ static void append_reason(const struct app *app, const struct trace_header *head
     const struct app_evidence *evidence = &app->worst.evidence;
     const bool has_symptom = app_connections_have_symptom(&evidence->connections);
     if (!has_symptom && evidence->error[0] == '\0') {
-        text_append(out, "The cause is unknown: no connection was blocked or pointed to an old "
-                         "primary, and no error was repeated.");
+        text_append(out, "The cause is unknown.");
         return;
     }
 
@@ -150,7 +149,8 @@ static void describe_missing_baseline(const struct app *app, struct text *out,
         text_appendf(out, ", with gaps of up to %s",
                      summary_time(baseline->all.longest_gap_us).data);
     text_append(out, ".\n");
-    text_append(advice, "Give it more load, or more time with --set wait-timeout=DUR.\n");
+    if (count > 0)
+        text_append(advice, "Give it more load, or more time with --set wait-timeout=DUR.\n");
 }
 
 void app_report_describe(const struct finished_run *run, struct text *out, struct text *advice) {

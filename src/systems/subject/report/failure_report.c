@@ -20,14 +20,20 @@ static void append_remedy(const struct finished_run *run, struct text *out) {
                                   system_setup(run->header)->advice[ADVICE_NO_MAJORITY], out);
 }
 
-bool failure_report_lacks_majority(const struct finished_run *run) {
-    const struct system_state *state = run->private_state;
-    if (!has_failed(run) || set_is_empty(state->failure.voters_left))
-        return false;
-
+static bool needs_majority(const struct finished_run *run) {
     struct text remedy = text_local(ADAPTER_ADVICE_BYTES);
     append_remedy(run, &remedy);
     return remedy.length > 0;
+}
+
+bool failure_report_lacks_majority(const struct finished_run *run) {
+    const struct system_state *state = run->private_state;
+    return has_failed(run) && !set_is_empty(state->failure.voters_left) && needs_majority(run);
+}
+
+bool failure_report_could_not_fail_over(const struct finished_run *run) {
+    const struct system_state *state = run->private_state;
+    return state->failure.was_all_down || (state->failure.had_no_majority && needs_majority(run));
 }
 
 void failure_report_advise(const struct finished_run *run, enum property violated,

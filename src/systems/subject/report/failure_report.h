@@ -10,6 +10,8 @@ bool failure_report_lacks_majority(const struct finished_run *run);
 /* Says so, if it is true; implements append_advice of struct subject_report. */
 void failure_report_advise(const struct finished_run *run, enum property violated,
                            struct text *out);
+/* Returns true if the faults ever left no node, or no majority of a system that needs one. */
+bool failure_report_could_not_fail_over(const struct finished_run *run);
 
 /* Appends a line if an old leader has replaced a successor that no fault had hit. */
 void failure_report_describe_return(const struct finished_run *run, struct text *out);

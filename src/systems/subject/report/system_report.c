@@ -103,7 +103,7 @@ static void define_metrics(const struct trace_header *header, struct report_phra
             : "Writes that were acknowledged, but were missing when they were read back.";
 
     phrases->harmless_overlap =
-        "Only one of them acknowledged writes from this test's clients, so this does not count as "
+        "They did not both acknowledge writes from this test's clients, so this does not count as "
         "a split brain. Other clients might have reached both.";
 }
 
@@ -165,7 +165,7 @@ static void set_work_phrases(const struct system_setup *setup, struct report_phr
 
     phrases->definition[SUMMARY_DOWNTIME] = "The total time in which no node worked.";
     phrases->definition[SUMMARY_SPLIT_BRAIN] = "The total time in which two nodes worked.";
-    phrases->harmless_overlap = "Only one of them worked, so that does not count as a split brain.";
+    phrases->harmless_overlap = "They did not both work, so that does not count as a split brain.";
 }
 
 static void customize_phrases(const struct trace_header *header, struct report_phrases *phrases) {
@@ -384,7 +384,7 @@ static const char *choose_advice(const struct finished_run *run, enum property v
     if (violated == PROPERTY_DURABILITY && !set_is_empty(state->failure.returned_leader))
         return ""; /* the loss need not be that of an ordinary failover */
     if (violated == PROPERTY_DURABILITY && run->summary->failover_count == 0)
-        return setup->advice[ADVICE_LOST_ON_RESTART];
+        return state->failure.had_restart ? setup->advice[ADVICE_LOST_ON_RESTART] : "";
     if (violated == PROPERTY_DURABILITY)
         return setup->advice[ADVICE_LOST_WRITES];
 
@@ -392,12 +392,14 @@ static const char *choose_advice(const struct finished_run *run, enum property v
     if (violated == PROPERTY_SINGLE_LEADER)
         return worst.number > 0 ? advice_for_overlap(&worst) : setup->advice[ADVICE_SPLIT_BRAIN];
 
-    /* The advice on downtime names the timeouts of a failover. */
+    /* The advice on downtime names the timeouts of a failover, which takes a majority. */
     const bool was_failing_over = run->summary->failover_count > 0 ||
                                   run->summary->is_multi_primary ||
                                   run->summary->leadership == LEADERSHIP_VACANT;
-    return violated == PROPERTY_DOWNTIME_LIMIT && was_failing_over ? setup->advice[ADVICE_DOWNTIME]
-                                                                   : "";
+    return violated == PROPERTY_DOWNTIME_LIMIT && was_failing_over &&
+                   !failure_report_could_not_fail_over(run)
+               ? setup->advice[ADVICE_DOWNTIME]
+               : "";
 }
 
 static void describe_advice(const struct finished_run *run, enum property violated,

@@ -322,7 +322,7 @@ const struct condition_info system_conditions[] = {
         .help = "a real system's clients read back all acknowledged writes, by default within "
                 "--set wait-timeout=DUR",
         .arguments = ARGUMENTS_NOTHING,
-        .flags = CHECKS_HISTORY,
+        .flags = CHECKS_HISTORY | READS_BACK,
         .evaluator = &lost_writes_evaluator,
     },
     [SYSTEM_CONDITION_NO_STALE_READS] = {
@@ -331,7 +331,7 @@ const struct condition_info system_conditions[] = {
         .syntax = "no stale reads",
         .help = "no read has missed a durable write that was acknowledged before it",
         .arguments = ARGUMENTS_NOTHING,
-        .flags = EXPECT_ONLY | CHECKS_HISTORY,
+        .flags = EXPECT_ONLY | CHECKS_HISTORY | READS_BACK,
         .evaluator = &stale_reads_evaluator,
     },
     [SYSTEM_CONDITION_APP_SETTLED] = {

@@ -156,9 +156,10 @@ static enum condition_forecast writes_forecast(const struct condition_query *que
                                                const struct condition_watch *watch) {
     const struct write_requirement *requirement = &system_watch(watch)->requirement;
     const struct state *state = query->state;
+    const struct node_set survivors = health_surviving_nodes(state);
     for (uint8_t node = 0; node < state->cluster.node_count; node++) {
         if (set_has(requirement->nodes, node) && !requirement->is_met[node] &&
-            (health_client_is_starved(state, node) || set_has(health_exited_nodes(state), node)))
+            (health_client_is_starved(state, node) || !set_has(survivors, node)))
             return FORECAST_FAILING;
     }
 

@@ -162,6 +162,10 @@ struct node_set health_exited_nodes(const struct state *state) {
     return found;
 }
 
+struct node_set health_surviving_nodes(const struct state *state) {
+    return set_minus(state_survivors(state), health_exited_nodes(state));
+}
+
 struct node_set health_broken_nodes(const struct state *state, int64_t now_us) {
     const int64_t served_us = time_min(system_state(state)->writes.last_us, now_us);
     struct node_set found = health_exited_nodes(state);
