@@ -243,6 +243,7 @@ const struct subject_checker service_checker_ops = {
     .after_event = after_event,
     .handle_time = work_checker_check_deadlines,
     .timed_failure = work_checker_timed_failure,
+    .viable_nodes = shared_checker_viable_nodes,
     .pending_until_us = work_checker_pending_until_us,
     .unchecked = find_unchecked,
     .hint = shared_checker_describe_hint,
