@@ -15,6 +15,7 @@ enum outage_cause {
     OUTAGE_PAUSE,
     OUTAGE_DISK,
     OUTAGE_ROLE,
+    OUTAGE_SILENT, /* a polled leader reports no role */
     OUTAGE_LEASE,
     OUTAGE_MAJORITY,
     OUTAGE_MINORITY, /* the first leader never had a majority */

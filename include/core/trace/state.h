@@ -313,8 +313,6 @@ struct node_set state_main_component(const struct state *self);
 /* Like state_main_component(), but for these nodes and cuts. */
 struct node_set state_largest_group(const struct state *self, const struct cuts *cuts,
                                     struct node_set nodes);
-/* Returns the cuts, plus the links that lose every message. */
-struct cuts state_effective_cuts(const struct state *self);
 /* Returns true if no two of `nodes` are connected by a path through `relays`. */
 bool state_are_partitioned(const struct state *self, struct node_set nodes, struct node_set relays);
 /* Returns true if the connected nodes are not a quorum yet, but will be once the queued membership

@@ -14,3 +14,5 @@ void state_apply_command(struct state *self, const struct command *command);
 bool state_reflects_command(const struct state *self, const struct command *command);
 /* Returns true if the link works and neither loses nor reorders messages. */
 bool state_link_is_reliable(const struct state *self, uint8_t from, uint8_t to);
+/* Returns the cuts, plus the links that lose every message. */
+struct cuts state_effective_cuts(const struct state *self);

@@ -16,6 +16,7 @@
 #include "core/trace/event.h"
 #include "core/trace/property.h"
 #include "core/trace/state.h"
+#include "core/trace/state_faults.h"
 
 static void election_before_event(struct monitor *monitor, const struct event *event) {
     if (!monitor_is_annotation(event))

@@ -39,6 +39,7 @@
 #include "core/trace/header.h"
 #include "core/trace/property.h"
 #include "core/trace/state.h"
+#include "core/trace/state_faults.h"
 #include "core/trace/subject.h"
 #include "core/trace/term.h"
 #include "core/trace/voters.h"

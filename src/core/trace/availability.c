@@ -165,6 +165,7 @@ void outage_describe(const struct outage *self, struct text *out) {
         [OUTAGE_PAUSE] = " was paused",
         [OUTAGE_DISK] = " waited for its disk",
         [OUTAGE_ROLE] = " stepped down",
+        [OUTAGE_SILENT] = " stopped answering",
         [OUTAGE_LEASE] = "'s lease expired",
         [OUTAGE_MAJORITY] = " lost its majority",
         [OUTAGE_MINORITY] = " became leader without a majority",

@@ -402,7 +402,10 @@ void state_apply_event(struct state *self, const struct event *event) {
     if (causes[event->kind] != OUTAGE_START) {
         if (self->subject->reports_roles)
             adopt_voter_views(self);
-        availability_update(self, event->t_us, causes[event->kind], event->node, now);
+        const bool is_silent = self->subject->is_polled && event->kind == EVENT_ROLE &&
+                               text_equal(event->role_name, ROLE_NAME_UNKNOWN);
+        availability_update(self, event->t_us, is_silent ? OUTAGE_SILENT : causes[event->kind],
+                            event->node, now);
         if (hooks->leaders_changed != NULL)
             hooks->leaders_changed(self, event);
     }

@@ -108,7 +108,8 @@ static void on_interval(void *context, bool is_downtime, int64_t from_us, int64_
 /* An outage without a kill or pause may have been caused by a delayed leader. */
 static void add_outage_cpu_wait(struct cpu_waits *self, const struct outage *outage,
                                 int64_t failover_us) {
-    const bool is_spontaneous = outage->cause == OUTAGE_ROLE || outage->cause == OUTAGE_LEASE;
+    const bool is_spontaneous = outage->cause == OUTAGE_ROLE || outage->cause == OUTAGE_SILENT ||
+                                outage->cause == OUTAGE_LEASE;
     add_cpu_wait(self, SUMMARY_DOWNTIME, outage->from_us, outage->length_us,
                  is_spontaneous ? failover_us : 0);
 }

@@ -60,6 +60,7 @@ def outage_began(metrics, printed, name, cause):
         " was paused": lambda m: m.node[name].cause == "pause",
         " waited for its disk": lambda m: m.node[name].status == "paused" and m.node[name].disk != "works",
         " stepped down": lambda m: m.node[name].role != "leader",
+        " stopped answering": lambda m: m.node[name].role != "leader",
         "'s lease expired": lambda m: name in m.claimants() - m.leaders(),
         " lost its majority": lambda m: name in m.acting(),
         " became leader without a majority": lambda m: name in m.acting() - must_commit(m) and m.t_us == metrics.first_us,

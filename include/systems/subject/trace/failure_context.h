@@ -46,5 +46,7 @@ void failure_context_handle_event(struct state *state, const struct event *event
 /* Returns the group of connected, surviving nodes with the most votes.  Links that lose or block
  * every packet count as cut. */
 struct node_set failure_context_main_group(const struct state *state);
-/* Returns true if that group is no majority, and the system is not seen to do without one. */
+/* Returns true if that group is no majority, and the system is not seen to do without one.  It is
+ * if all surviving voters are connected and their leader goes on serving: Galera, for example, no
+ * longer counts a member that was shut down. */
 bool failure_context_lacks_majority(const struct state *state);

@@ -5,6 +5,7 @@
 #include "core/trace/cuts.h"
 #include "core/trace/kinds.h"
 #include "core/trace/property.h"
+#include "core/trace/state_faults.h"
 #include "core/trace/term.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/health.h"
@@ -82,8 +83,6 @@ static struct node_set running_leaders(const struct state *state) {
     return set_intersect(state_system_availability(state)->leaders, state_running(state));
 }
 
-/* If all surviving voters are connected and their leader goes on serving, the system has done
- * without the others: Galera, for example, no longer counts a member that was shut down. */
 bool failure_context_lacks_majority(const struct state *state) {
     const struct system_state *system = system_state(state);
     const struct node_set group = failure_context_main_group(state);
