@@ -161,10 +161,11 @@ struct condition_watch {
     struct node_set primaries; /* multi-primary systems: the leaders at since_us */
     /* The node that the selector `follower` means during a `for`; empty if unknown. */
     struct node_set follower;
-    uint8_t leader;     /* the leader at since_us */
-    int64_t since_us;   /* when the condition became true; TIME_NEVER while it is false */
-    int64_t recheck_us; /* when the result may change without an event */
-    int64_t started_us; /* time of the first evaluation, or TIME_NEVER before that */
+    uint8_t leader;       /* the leader at since_us */
+    uint8_t first_leader; /* the leader at started_us */
+    int64_t since_us;     /* when the condition became true; TIME_NEVER while it is false */
+    int64_t recheck_us;   /* when the result may change without an event */
+    int64_t started_us;   /* time of the first evaluation, or TIME_NEVER before that */
     /* Counts to compare with, so that earlier rejected writes and violations are ignored. */
     uint64_t rejected_writes, violations[PROPERTY_COUNT];
     uint64_t total_violation_count; /* likewise, for a `violation` without a property */

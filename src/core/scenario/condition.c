@@ -24,6 +24,7 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
+#include "core/trace/leaders.h"
 #include "core/trace/property.h"
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
@@ -397,7 +398,7 @@ void condition_watch_init(struct condition_watch *self, const struct state *stat
 }
 
 void condition_watch_reset(struct condition_watch *self) {
-    self->leader = NODE_NONE;
+    self->leader = self->first_leader = NODE_NONE;
     self->follower = SET_EMPTY;
     self->since_us = TIME_NEVER;
     self->recheck_us = TIME_NEVER;
@@ -809,8 +810,10 @@ int64_t condition_poll(struct condition_watch *self, const struct condition *con
         self->follower = selectors_resolve(&context, 1u << SELECTOR_FOLLOWER);
     }
 
-    if (self->started_us == TIME_NEVER)
+    if (self->started_us == TIME_NEVER) {
         self->started_us = now_us;
+        self->first_leader = state_leader(state, now_us);
+    }
 
     /* The condition has held since since_us, so a `for` that is complete by now counts even if the
      * condition has just become false.  Otherwise a new interval may start with the current leader.
@@ -900,6 +903,9 @@ static struct node_set needed_nodes(const struct condition *self,
                                                 resolve(self, AMONG, watch, state, now_us));
     if (self->kind == CONDITION_READY || self->kind == CONDITION_AGREEMENT)
         return set_intersect(named, state_electable(state));
+    if (self->kind == CONDITION_STABLE && watch->first_leader != NODE_NONE &&
+        !state->is_multi_primary)
+        return set_of(watch->first_leader);
 
     const bool needs_one = self->kind == CONDITION_LEADER || expects_status(self, STATUS_LEADER) ||
                            condition_has_flag(self, READS_BACK) || watch->has_requested_measurement;
@@ -932,6 +938,11 @@ struct condition_interval condition_failure_interval(const struct condition *sel
     const struct node_set needed = needed_nodes(self, watch, state, now_us);
     if ((self->kind == CONDITION_READY || self->kind == CONDITION_AGREEMENT) &&
         are_separated(state, needed))
+        return not_timing_related;
+
+    /* A leader that is cut off from the majority is replaced on any machine. */
+    if (self->kind == CONDITION_STABLE && leads_in_minority(state, needed, now_us) &&
+        leaders_are_several(state_leaders(state, now_us)))
         return not_timing_related;
 
     /* Slowness can cause an election, but cannot let a minority win it. */

@@ -245,3 +245,29 @@ TEST(load_exempts_no_condition_on_nodes_that_are_cut_off_from_a_majority) {
     assert_false(may_be_late("nothing lost") || may_be_late("leader in B"));
     assert_true(may_be_late("no leader") && may_be_late("role A follower"));
 }
+
+TEST(load_exempts_the_loss_of_a_leader_only_if_that_reached_a_majority) {
+    for (int is_isolated = 0; is_isolated <= 1; is_isolated++) {
+        struct condition stable;
+        struct condition_watch watch;
+        struct statement_error error;
+        begin();
+        text_copy(system_setup(&monitor.header)->advice[ADVICE_NO_MAJORITY], ADAPTER_ADVICE_BYTES,
+                  "add one");
+        submit(is_isolated ? "isolate A" : "isolate C");
+        assert_true(condition_parse("stable for 9s", 3, &stable, &error));
+        condition_watch_init(&watch, &monitor.state);
+        (void)condition_poll(&watch, &stable, &monitor.state, now_us);
+
+        /* B takes over, and then A steps down. */
+        for (int step = 0; step < 2; step++) {
+            now_us += US_PER_S;
+            report_role(step == 0 ? B : A, step == 0 ? "leader" : "follower");
+            put(EVENT_LEASE, B);
+            const struct condition_interval interval =
+                condition_failure_interval(&stable, &watch, &monitor.state, 0, now_us);
+            assert_int_equal(condition_interval_is_timed(&interval, monitor_viable_nodes(&monitor)),
+                             !is_isolated);
+        }
+    }
+}
