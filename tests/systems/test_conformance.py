@@ -308,7 +308,8 @@ def quotes_if_failed(cli, row):
     (run,) = json.loads(cli.explain("failed.jsonl", "--format json"))["runs"]
 
     assert run["exit"] == FAIL
-    return [quote for quote in run.get("log_lines", ()) if quote.get("problem") not in OF_LOAD]
+    quotes = [quote for quote in run.get("log_lines", ()) if not quote.get("step_down_reason")]
+    return [quote for quote in quotes if quote.get("problem") not in OF_LOAD]
 
 
 def test_every_adapter_is_in_the_table():

@@ -431,12 +431,15 @@ TEST(why_the_leader_stepped_down_comes_before_exits_and_earlier_lines_even_if_ro
     assert_string_equal(quoted_with(EXIT_PASS), "");
 }
 
-TEST(only_a_node_that_has_led_since_its_start_can_give_a_reason) {
+TEST(neither_a_follower_nor_a_restarted_old_leader_gives_the_reason) {
     isolate_leader();
     gives_reason(B, MATCH_EVENT, "follower");
     submit("kill A");
     put(EVENT_START, A);
     gives_reason(A, MATCH_EVENT, "restarted");
+    set_role(B, ROLE_LEADER);
+    set_role(A, ROLE_LEADER);
+    gives_reason(A, MATCH_EVENT, "converted");
     check(false);
     assert_string_equal(quoted(), "");
 }

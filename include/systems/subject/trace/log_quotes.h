@@ -56,9 +56,10 @@ struct last_line {
 /* Finds the first line in which a leader says why it steps down.  A fault on a cluster that has a
  * leader begins a new search. */
 struct step_down_search {
-    struct node_set leaders; /* nodes that have led since then, and have not restarted */
-    struct log_quote line;   /* its count is 0 until there is one */
-    bool has_failed;         /* a check has failed since then, so the line is the one to quote */
+    struct node_set leaders;   /* nodes that have led since then, and have not restarted */
+    struct node_set restarted; /* since then */
+    struct log_quote line;     /* its count is 0 until there is one */
+    bool has_failed;           /* a check has failed since then, so the line is the one to quote */
 };
 
 struct quote_keys {

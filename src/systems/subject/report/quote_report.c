@@ -25,6 +25,7 @@ struct shown_line {
     const struct quoted_exit *exit; /* NULL unless the line reports an exit */
     const char *text, *problem, *advice;
     int advice_bytes; /* the part of `advice` that applies to this run */
+    bool is_step_down_reason;
 };
 
 struct shown_lines {
@@ -85,6 +86,7 @@ static void add_quote(const struct finished_run *run, const struct log_quote *qu
                       struct shown_lines *self) {
     struct shown_line *line = find_or_add_line(self, quote);
     line->problem = quote->problem;
+    line->is_step_down_reason = quote == &self->quotes.step_down;
     if (failure_report_lacks_majority(run))
         return;
 
@@ -110,9 +112,9 @@ static void collect_problems(const struct finished_run *run, struct shown_lines 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         const struct quoted_exit *exit = &self->quotes.exit[node];
         if (exit->count > 0)
-            self->line[self->count++] = (struct shown_line){ node,        SET_EMPTY, exit->at_us,
-                                                             exit->count, exit,      exit->error,
-                                                             "",          "",        0 };
+            self->line[self->count++] =
+                (struct shown_line){ node,        SET_EMPTY, exit->at_us, exit->count, exit,
+                                     exit->error, "",        "",          0,           false };
     }
     if (!quotes_logs)
         return;
@@ -135,7 +137,7 @@ static void add_last_line(struct shown_lines *self, uint8_t node, const struct l
     }
 
     self->line[self->count++] =
-        (struct shown_line){ node, SET_EMPTY, last->at_us, 1, NULL, last->text, "", "", 0 };
+        (struct shown_line){ node, SET_EMPTY, last->at_us, 1, NULL, last->text, "", "", 0, false };
 }
 
 /* The caller must close self->matcher. */
@@ -193,6 +195,8 @@ static void write_line(const struct shown_line *line, struct writer *out) {
         writer_put(out, "also_on", short_letters(line->others).data);
     if (line->exit != NULL)
         writer_put(out, "exit_status", line->exit->status);
+    if (line->is_step_down_reason)
+        writer_bool(out, "step_down_reason", true);
     if (line->problem[0] != '\0') {
         writer_put(out, "problem", line->problem);
         writer_put(out, "advice", text_temp("%.*s", line->advice_bytes, line->advice));

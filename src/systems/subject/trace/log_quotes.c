@@ -144,10 +144,17 @@ static void track_step_down(struct log_quotes *self, const struct state *state,
             : acting);
     if (event->kind == EVENT_READY || (is_fault && has_leader))
         *search = (struct step_down_search){};
-    if (event->kind == EVENT_START)
+
+    /* A node that restarts in its old role, beside its successor, is not the leader. */
+    struct node_set leaders =
+        set_union(acting, set_intersect(state_claimants(state), system_state(state)->system_nodes));
+    if (set_count(leaders) > 1 && !system_state(state)->writes.is_multi_primary)
+        leaders = set_minus(leaders, search->restarted);
+    search->leaders = set_union(search->leaders, leaders);
+    if (event->kind == EVENT_START && event->node < NODES_MAX) {
         search->leaders = set_without(search->leaders, event->node);
-    else
-        search->leaders = set_union(search->leaders, set_union(acting, state_claimants(state)));
+        search->restarted = set_with(search->restarted, event->node);
+    }
 
     if (system_event_kind(event) != SYSTEM_EVENT_LOG || !system_event(event)->is_step_down_reason ||
         !set_has(search->leaders, event->node) || search->line.count > 0)
