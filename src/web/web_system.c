@@ -108,6 +108,8 @@ __attribute__((export_name("unwound"))) void *sys_asyncify_stack(void);
 /* Returns the free space as Asyncify expects it: a pointer to its start, and one to its end. */
 void *sys_asyncify_stack(void) {
     static char calls[1 << 14];
-    static struct { char *at, *end; } stack = { calls, calls + sizeof calls };
+    static struct {
+        char *at, *end;
+    } stack = { calls, calls + sizeof calls };
     return &stack;
 }

@@ -107,7 +107,8 @@ bool free_text_read_note(struct reader *in, char *out, size_t bytes) {
         reader_begin_text(in);
 
     const bool is_read = read_rest(in, is_quoted, &uncut);
-    text_copy(out, bytes, uncut.data); /* in one piece, so that the cut leaves no part of a secret */
+    text_copy(out, bytes,
+              uncut.data); /* in one piece, so that the cut leaves no part of a secret */
     return is_read;
 }
 
