@@ -19,12 +19,9 @@ void log_reader_close(struct log_reader *self); /* also frees the inputs; NULL i
 enum err log_reader_add_rules(struct log_reader *self, const char *path, const char *text,
                               size_t length, struct err_info *info);
 
-enum date_order { DATE_ORDER_UNKNOWN, DATE_ORDER_DAY_FIRST, DATE_ORDER_MONTH_FIRST };
-
 /* What the user says about the timestamps. */
 struct log_time_request {
-    const char *months, *zones; /* the values of --month and --zone, or NULL */
-    enum date_order date_order; /* of a date such as 03/05/2024 */
+    const char *dates, *zones; /* the values of --dates and --zone, or NULL */
 };
 
 /* Call before the first line is read or explained.  Returns ERR_USAGE for an invalid value. */

@@ -62,10 +62,9 @@ static const struct option_row log_options[] = {
       .needs = NEEDS(LOGS) },
     { "zone", "[NAME=]OFFSET",
       .help = "the zone of times without one, or a zone such as PST=-08:00", .needs = NEEDS(LOGS) },
-    { "month", "NAME=N", .help = "the numbers of unknown months, such as loka=10,marras=11",
+    { "dates", "FORM",
+      .help = "day-first or month-first for 03/05/2024, and unknown months as in loka=10",
       .needs = NEEDS(LOGS) },
-    { "date-order", "ORDER", "how to read 03/05/2024: day-first or month-first", TAKES_CHOICE,
-      .choices = WORD_LIST("day-first", "month-first"), .needs = NEEDS(LOGS) },
     { "line", "LINE", .help = "show how one log line is parsed" },
     {},
 };
@@ -73,13 +72,8 @@ static const struct option_row log_options[] = {
 /* ---- logs ---- */
 
 static struct log_time_request time_request(const struct options *options) {
-    struct log_time_request request = { .months = options_text(options, "month"),
-                                        .zones = options_text(options, "zone") };
-    if (options_has(options, "date-order"))
-        request.date_order = options_is(options, "date-order", "day-first")
-                                 ? DATE_ORDER_DAY_FIRST
-                                 : DATE_ORDER_MONTH_FIRST;
-    return request;
+    return (struct log_time_request){ options_text(options, "dates"),
+                                      options_text(options, "zone") };
 }
 
 /* Implements --line: prints how the log rules match one line. */

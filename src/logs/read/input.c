@@ -282,7 +282,7 @@ static void add_unknown_month(struct log_input *self, struct slice month) {
     log_input_add_unread(
         self,
         text_temp("has the unknown month `%s` in line %llu, so such lines have no time and show no "
-                  "leader: give its number with --month %s=N",
+                  "leader: give its number with --dates %s=N",
                   name, (unsigned long long)self->line_no, name),
         "");
 }

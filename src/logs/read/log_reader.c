@@ -49,14 +49,12 @@ bool log_reader_has_system(const struct log_reader *self, const char *system) {
 enum err log_reader_set_times(struct log_reader *self, const struct log_time_request *request,
                               struct err_info *info) {
     struct time_options *options = &self->time_options;
-    options->date_order = request->date_order;
-    self->has_time_options = request->months != NULL || request->zones != NULL ||
-                             request->date_order != DATE_ORDER_UNKNOWN;
-    if (request->months != NULL && !time_options_add_months(options, request->months, &self->pool))
-        return err_describe(
-            info, ERR_USAGE,
-            "--month: expected names and numbers, such as loka=10,marras=11, not `%s`",
-            text_excerpt(request->months, 100));
+    self->has_time_options = request->dates != NULL || request->zones != NULL;
+    if (request->dates != NULL && !time_options_add_dates(options, request->dates, &self->pool))
+        return err_describe(info, ERR_USAGE,
+                            "--dates: expected day-first, month-first, or months such as "
+                            "loka=10,marras=11, not `%s`",
+                            text_excerpt(request->dates, 100));
     if (request->zones != NULL && !time_options_add_zones(options, request->zones, &self->pool))
         return err_describe(info, ERR_USAGE,
                             "--zone: expected offsets from UTC, such as +01:00 or "
@@ -90,7 +88,7 @@ void log_reader_close(struct log_reader *self) {
     free(self->logs.data);
     free(self->skipped_paths.data);
     free(self->unread.data);
-    free(self->time_options.months.data);
+    free(self->time_options.dates.data);
     free(self->time_options.zones.data);
     free(self->buffers);
     free(self);

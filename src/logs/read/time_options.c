@@ -1,4 +1,4 @@
-/* Implements --month, --zone and --date-order. */
+/* Implements --dates and --zone. */
 #include "logs/read/time_options.h"
 
 #include <string.h>
@@ -25,10 +25,16 @@ static bool add_values(named_values *values, const char *list, struct pool *name
     }
 }
 
-static bool parse_month(struct slice name, struct slice value, int32_t *out) {
+static bool parse_date(struct slice name, struct slice value, int32_t *out) {
+    if (name.length == 0) {
+        const bool is_day_first = slice_equals_string(value, "day-first");
+        *out = is_day_first ? DATE_ORDER_DAY_FIRST : DATE_ORDER_MONTH_FIRST;
+        return is_day_first || slice_equals_string(value, "month-first");
+    }
+
     uint64_t month = 0;
-    const bool is_valid = text_parse_uint(value.data, value.length, &month) && month >= 1 &&
-                          month <= 12 && name.length > 0;
+    const bool is_valid =
+        text_parse_uint(value.data, value.length, &month) && month >= 1 && month <= 12;
     *out = (int32_t)month;
     return is_valid;
 }
@@ -40,8 +46,8 @@ static bool parse_zone(struct slice, struct slice value, int32_t *out) {
     return timestamp.has_zone && end == value.data + value.length;
 }
 
-bool time_options_add_months(struct time_options *self, const char *list, struct pool *names) {
-    return add_values(&self->months, list, names, parse_month);
+bool time_options_add_dates(struct time_options *self, const char *list, struct pool *names) {
+    return add_values(&self->dates, list, names, parse_date);
 }
 
 bool time_options_add_zones(struct time_options *self, const char *list, struct pool *names) {
@@ -66,13 +72,13 @@ static void set_zone(struct timestamp *timestamp, const struct named_value *zone
     timestamp->utc_offset_s = zone->value;
 }
 
-static void set_order(struct timestamp *timestamp, enum date_order order) {
-    if (!timestamp->is_order_ambiguous || order == DATE_ORDER_UNKNOWN)
+static void set_order(struct timestamp *timestamp, const struct named_value *order) {
+    if (!timestamp->is_order_ambiguous || order == NULL)
         return;
 
     const int day = timestamp->day;
     timestamp->is_order_ambiguous = false;
-    if (order == DATE_ORDER_DAY_FIRST && day <= 12) {
+    if (order->value == DATE_ORDER_DAY_FIRST && day <= 12) {
         timestamp->day = timestamp->month;
         timestamp->month = day;
     }
@@ -81,12 +87,12 @@ static void set_order(struct timestamp *timestamp, enum date_order order) {
 void time_options_apply(const struct time_options *self, struct timestamp *timestamps, int count) {
     bool has_zone = false;
     for (struct timestamp *timestamp = timestamps; timestamp < timestamps + count; timestamp++) {
-        const struct named_value *month = find(&self->months, timestamp->month_name);
-        if (month != NULL)
+        const struct named_value *month = find(&self->dates, timestamp->month_name);
+        if (month != NULL && timestamp->month_name.length > 0)
             timestamp->month = month->value;
         if (timestamp->zone_name != NULL)
             set_zone(timestamp, find(&self->zones, slice_of(timestamp->zone_name)));
-        set_order(timestamp, self->date_order);
+        set_order(timestamp, find(&self->dates, (struct slice){}));
         has_zone |= timestamp->has_zone;
     }
 

@@ -189,7 +189,7 @@ void caveats_describe_times(const struct log_formatter *formatter, caveat_sink *
     log = find_log(analysis, has_assumed_date_order);
     if (log != NULL)
         add(context, text_temp("The dates in %s are ambiguous, and are read with the month first. "
-                               "Choose with --date-order day-first or month-first.",
+                               "Choose with --dates day-first or month-first.",
                                text_excerpt(log_format_path(formatter, log->path), 200)));
 }
 
