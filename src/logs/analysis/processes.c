@@ -96,7 +96,8 @@ void processes_mark_mixed(struct analysis *analysis) {
         log = entry->log;
 
         if (entry->node != LOG_NODE_NONE && entry->fact->process.id != 0 &&
-            !entry_is_from_sentinel(entry) && entry_has_meaning(entry, MEANS_ROLE | MEANS_EVENT) &&
+            !entry_is_from_sentinel(entry) &&
+            (entry_has_meaning(entry, MEANS_ROLE) || entry_has_meaning(entry, MEANS_EVENT)) &&
             !add_entry(&holders, entry))
             analysis->nodes[entry->node].is_mixed = true;
     }

@@ -63,7 +63,7 @@ enum meaning {
      MEANS(PRE_VOTE) | MEANS(CANDIDATE))
 /* The line belongs in a timeline: it shows a role, a leader, a start or a stop. */
 #define MEANS_CHANGE                                                                               \
-    (MEANS_ROLE | MEANS_KNOWN_LEADER | MEANS(LEADERLESS) | MEANS(START) | MEANS(STOP) |            \
+    (MEANS_ROLE | MEANS(NAMES) | MEANS(RIVAL) | MEANS(LEADERLESS) | MEANS(START) | MEANS(STOP) |   \
      MEANS(CRASHED))
 
 enum { LOG_WORD_BYTES = 24, LOG_PHRASE_BYTES = 64 };

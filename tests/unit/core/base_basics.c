@@ -94,7 +94,7 @@ TEST(every_error_has_a_text_and_an_exit_code) {
                           "3 budget exhausted, 3 the machine is too busy, "
                           "4 no file descriptors left, 4 cannot start a thread, "
                           "4 [...]memory, 4 no usable terminal, 4 [...], 4 cannot read, "
-                          "4 cannot write, 0 the output pipe was closed, ");
+                          "4 cannot write, 3 the output pipe was closed, ");
 }
 
 TEST(a_violation_outranks_every_other_exit_code) {

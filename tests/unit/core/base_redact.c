@@ -68,7 +68,7 @@ static void check_row(const char *row) {
 TEST(the_shared_examples_hold) {
     assert_true(known_secrets_add("abd"));
     FILE *file = fopen("tests/data/secrets.txt", "r");
-    assert_non_null(file);
+    REQUIRE(file != NULL);
     int checked = 0;
     for (char row[256]; fgets(row, sizeof row, file) != NULL;) {
         row[strcspn(row, "\n")] = '\0';
@@ -159,7 +159,7 @@ TEST(a_large_log_has_no_secret_left_between_its_chunks) {
     assert_non_null(mkdtemp(dir));
     assert_true(text_format_exact(path, sizeof path, "%s/A.log", dir));
     FILE *file = fopen(path, "w+");
-    assert_non_null(file);
+    REQUIRE(file != NULL);
     for (int i = 0; i < 30000; i++)
         assert_true(fputs("Y5Y6Y7Y8 x://u:Y1Y2Y3@h\n", file) >= 0);
     assert_int_equal(fflush(file), 0);
@@ -169,7 +169,7 @@ TEST(a_large_log_has_no_secret_left_between_its_chunks) {
     assert_string_equal(part, "**** x:/");
 
     redact_files(dir);
-    rewind(file);
+    assert_int_equal(fseek(file, 0, SEEK_SET), 0);
     int count = 0;
     for (char line[64]; fgets(line, sizeof line, file) != NULL; count++)
         assert_string_equal(line, "******** x://u:******@h\n");
