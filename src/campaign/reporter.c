@@ -182,13 +182,16 @@ static void print_results(struct reporter *self) {
 }
 
 static bool is_result(const struct results *results, const struct entry *entry) {
+    if (entry->exit_code == EXIT_VIOLATED)
+        return true;
     if (entry->is_measured)
-        return entry->cause != CAUSE_NOT_STARTED;
+        return entry->cause != CAUSE_NOT_STARTED && entry->cause != CAUSE_INTERRUPTED;
 
-    /* A search has a verdict, but no metrics. */
-    return entry->exit_code == EXIT_PASS || entry->exit_code == EXIT_VIOLATED ||
-           (entry->exit_code == EXIT_INCONCLUSIVE && results->ending < ENDING_INTERRUPTED &&
-            entry->cause != CAUSE_INTERRUPTED && entry->cause != CAUSE_BUSY_MACHINE);
+    /* A search has a verdict, but no metrics.  An interrupted one has passed only so far. */
+    return results->ending < ENDING_INTERRUPTED &&
+           (entry->exit_code == EXIT_PASS ||
+            (entry->exit_code == EXIT_INCONCLUSIVE && entry->cause != CAUSE_INTERRUPTED &&
+             entry->cause != CAUSE_BUSY_MACHINE));
 }
 
 /* Returns false if the runs did not start, or were stopped before any had a verdict. */

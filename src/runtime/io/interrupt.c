@@ -22,8 +22,7 @@ static void on_signal(int number) {
 
 /* Forces an exit after the grace period, since a write to an unread pipe can block forever. */
 static void on_alarm(int number) {
-    (void)number;
-    _exit(EXIT_SIGNAL_BASE + pending_signal);
+    _exit(EXIT_SIGNAL_BASE + (pending_signal != 0 ? pending_signal : number));
 }
 
 void signals_install(void) {
