@@ -142,6 +142,7 @@ def test_errors_show_no_secret(dry):
     )
     dry(f"run leader-dies --engine sim -- ./missing {TYPED} {OPTIONS}", USAGE)
     dry("run wrong.ring", USAGE)
+    dry(f"run --scenario 'kill x://u:{secret('cut' * 20)}@db'", USAGE)
     dry(f"run leader-dies --password={secret('unknown')}", USAGE)
     dry(f"run leader-dies --set lease={secret('variable')}", USAGE)
     dry(f"explain {'x' * 170}://u:{secret('long' * 20)}@host", USAGE)
@@ -160,7 +161,7 @@ def test_explain_quotes_no_secret(dry):
     dry.assert_no_secret()
 
 
-@pytest.mark.parametrize("value", ["leader", "A", "1", "sim", "pass", "100000", "true"])
+@pytest.mark.parametrize("value", ["leader", "A", "1", "sim", "pass", "100000", "227ms"])
 def test_a_password_that_is_one_of_our_words_changes_no_result(dry_cli, value):
     command = "run leader-dies --engine sim --seed 1 --format json --trace run.jsonl"
     outputs = [
@@ -169,6 +170,17 @@ def test_a_password_that_is_one_of_our_words_changes_no_result(dry_cli, value):
     ]
     assert outputs[0] == outputs[1]
     assert json.loads(outputs[1][0])["exit"] == PASS
+
+
+def test_a_password_within_a_name_changes_no_result(dry_cli):
+    run = "run leader-dies -n 3 --engine sim --seed 1 --names myapp1 --trace run.jsonl -- raft"
+    assert dry_cli(run, DB_PASSWORD="myapp").returncode == PASS
+    assert dry_cli("explain run.jsonl", DB_PASSWORD="myapp").returncode == PASS
+
+    lines = (f"Mar  3 02:1{n}:00 myapp{n} etcd[9]: a{n} became leader at term {n}\n" for n in (1, 2))
+    dry_cli.write("all.log", "".join(lines))
+    done = dry_cli("explain all.log --format json", DB_PASSWORD="myapp1")
+    assert [period["node"] for period in json.loads(done.stdout)["leaders"]] == ["******", "myapp2"]
 
 
 @pytest.fixture

@@ -21,9 +21,14 @@ enum redact_scope {
     REDACT_AS_PASSWORD /* only after the name of a secret, or in a URL */
 };
 
-/* Adds a known value, which is borrowed for the lifetime of the process.  Only one thread may add;
+/* Adds a known value, which is borrowed for the lifetime of the process.  It is also found with its
+ * punctuation escaped, as in a URL, JSON, HTML or a shell.  Only one thread may add;
  * others may redact meanwhile.  Returns false if there are too many. */
 bool redact_add_value(struct byte_range value, enum redact_scope scope);
+
+/* Gives each known value within `name`, which programs must get and stored files keep as it is, the
+ * scope REDACT_AS_PASSWORD. */
+void redact_allow(const char *name);
 
 /* Iterates over the secrets of a text. */
 struct redaction {
@@ -36,6 +41,8 @@ struct redaction redaction_begin(const char *text, size_t length);
 /* Sets *out to the next secret, which begins after the previous one.  Returns false at the end. */
 bool redaction_next(struct redaction *self, struct byte_range *out);
 
-/* Hides the secrets in copy[0, count), which is the start of `text` or a copy of it. */
-void redact_copy(const char *text, size_t length, char *copy, size_t count);
+/* Hides the secrets in `copy`, which is `part` of `text` or a copy of it.  Line breaks stay. */
+void redact_part(struct byte_range text, struct byte_range part, char *copy);
 void redact_in_place(char *text, size_t length);
+/* Leaves the known values, for text that is yet to be parsed: one may also be a host's name. */
+void redact_forms_in_place(char *text, size_t length);

@@ -3,13 +3,10 @@
  * depth. To hide secrets, use core/base/redact.h. */
 #pragma once
 
-/* Borrowed text that need not be NUL-terminated. */
-struct byte_range {
-    const char *begin, *end;
-};
+#include "core/base/byte_range.h"
 
 /* Returns the first secret whose form begins at or after `from`, or a range of NULLs.  A secret
- * never spans lines, and excludes its quotes. */
+ * excludes its quotes, and only a private key spans lines. */
 struct byte_range secret_forms_find(struct byte_range text, const char *from);
 
 /* Returns true if `text` ends in the name of a secret. */

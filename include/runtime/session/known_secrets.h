@@ -7,7 +7,7 @@ enum { KNOWN_SECRETS_LIST_BYTES = 32768, KNOWN_SECRETS_POOL_BYTES = 256 << 10 };
     "too many passwords and keys to hide: at most 32 KiB in --config and the arguments, and 256 "  \
     "KiB or 4,096 lines with those of the environment"
 
-/* Adds a value, such as a password from a configuration file, with its usual encodings. */
+/* Adds a value, such as a password from a configuration file. */
 bool known_secrets_add(const char *value);
 /* Adds the secrets on a command line, which ends with NULL. */
 bool known_secrets_add_arguments(char *const *arguments);

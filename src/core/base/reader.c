@@ -7,6 +7,7 @@
 
 #include "core/base/json.h"
 #include "core/base/node.h"
+#include "core/base/redact.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/text_lines.h"
@@ -81,7 +82,12 @@ static void append_quoted_input(const struct reader *self, size_t end, struct te
     }
 
     text_append_char(out, '`');
-    text_append_n(out, self->text + self->word_start, stop - self->word_start);
+    const size_t before = out->length;
+    const char *word = self->text + self->word_start;
+    text_append_n(out, word, stop - self->word_start);
+    if (!out->truncated)
+        redact_part((struct byte_range){ self->text, self->text + self->length },
+                    (struct byte_range){ word, self->text + stop }, out->data + before);
     text_append(out, stop < end ? "...`" : "`");
 }
 

@@ -8,19 +8,26 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "core/base/macros.h"
 #include "core/base/secret_forms.h"
+#include "core/base/text.h"
 
 /* ---- known values ---- */
 
 static struct known_value {
     const char *bytes;
     size_t length;
-    enum redact_scope scope;
+    _Atomic enum redact_scope scope;
 } values[REDACT_VALUES_MAX];
 static _Atomic size_t value_count;
 
 /* For each byte, a bit for each kind of byte that follows it at the start of a value. */
 static _Atomic uint64_t value_starts[UCHAR_MAX + 1];
+
+/* Returns true for a character that is never escaped. */
+static bool is_plain(char c) {
+    return (unsigned char)c < 0x80 && isalnum((unsigned char)c);
+}
 
 static uint64_t bit_of(char c) {
     return UINT64_C(1) << (unsigned char)c % 64;
@@ -39,10 +46,94 @@ bool redact_add_value(struct byte_range value, enum redact_scope scope) {
     if (count == REDACT_VALUES_MAX)
         return false;
 
-    values[count] = (struct known_value){ value.begin, length, scope };
+    values[count].bytes = value.begin;
+    values[count].length = length;
+    values[count].scope = scope;
     value_count = count + 1;
-    value_starts[(unsigned char)*value.begin] |= length > 1 ? bit_of(value.begin[1]) : UINT64_MAX;
+
+    const bool has_plain_second =
+        length > 1 && is_plain(value.begin[0]) && is_plain(value.begin[1]);
+    value_starts[(unsigned char)*value.begin] |=
+        has_plain_second ? bit_of(value.begin[1]) : UINT64_MAX;
+    for (const char *escape = "%\\&'"; !is_plain(*value.begin) && *escape != '\0'; escape++)
+        value_starts[(unsigned char)*escape] = UINT64_MAX;
     return true;
+}
+
+void redact_allow(const char *name) {
+    for (struct known_value *value = values; value < values + value_count; value++) {
+        for (const char *at = name; strlen(at) >= value->length; at++) {
+            if (memcmp(at, value->bytes, value->length) == 0)
+                value->scope = REDACT_AS_PASSWORD;
+        }
+    }
+}
+
+/* Returns true if the text begins like `pattern`, in which H is a hexadecimal digit. */
+static bool fits(struct byte_range text, const char *pattern) {
+    for (const char *at = text.begin; *pattern != '\0'; at++, pattern++) {
+        if (at == text.end || (*pattern == 'H' ? !isxdigit((unsigned char)*at) : *at != *pattern))
+            return false;
+    }
+
+    return true;
+}
+
+/* Returns the length of the escape that `text` begins with, if it may stand for the character at
+ * `wanted`, and otherwise 0.  Sets *bytes to the length of what it stands for.  Its code is not
+ * compared: the letters and digits around it are evidence enough. */
+static size_t escape_length(struct byte_range text, struct byte_range wanted, size_t *bytes) {
+    static const char *const of_byte[] = { "%HH", "\\xHH", "'\\''", "'\"'\"'" };
+    static const char *const of_character[] = { "\\udHHH\\udHHH", "\\uHHHH", "&#xHH;", "&#HHH;",
+                                                "&#HH;",          "&amp;",   "&quot;", "&apos;",
+                                                "&lt;",           "&gt;" };
+    *bytes = 1;
+    if (*wanted.begin == '%' && !fits(text, "%25"))
+        return 0;
+    for (size_t i = 0; i < COUNT_OF(of_byte); i++) {
+        if (fits(text, of_byte[i]))
+            return strlen(of_byte[i]);
+    }
+
+    for (size_t i = 0; i < COUNT_OF(of_character); i++) {
+        if (!fits(text, of_character[i]))
+            continue;
+        while (wanted.begin + *bytes < wanted.end && text_is_continuation(wanted.begin[*bytes]))
+            ++*bytes;
+        return strlen(of_character[i]);
+    }
+
+    return *wanted.begin == ' ' && fits(text, "+");
+}
+
+/* Returns the end of `value` if `text` begins with it, and otherwise NULL.  Quoting adds and
+ * removes backslashes, so they do not count. */
+static const char *match(struct byte_range text, const struct known_value *value) {
+    struct byte_range wanted = { value->bytes, value->bytes + value->length };
+    if ((size_t)(text.end - text.begin) >= value->length &&
+        memcmp(text.begin, value->bytes, value->length) == 0 && wanted.end[-1] != '\\')
+        return text.begin + value->length;
+
+    constexpr int BACKSLASHES_MAX = 16; /* in a row; this bounds the cost of a long run of them */
+    for (int skipped = 0; wanted.begin < wanted.end;) {
+        size_t bytes = 1;
+        const size_t escape = is_plain(*wanted.begin) ? 0 : escape_length(text, wanted, &bytes);
+        const bool has_more = text.begin < text.end;
+        if (escape > 0 || (has_more && *text.begin == *wanted.begin && *text.begin != '\\')) {
+            text.begin += escape > 0 ? escape : 1;
+            wanted.begin += bytes;
+            skipped = 0;
+        } else if (has_more && *text.begin == '\\' && skipped++ < BACKSLASHES_MAX &&
+                   (wanted.begin > value->bytes || !is_plain(*wanted.begin))) {
+            text.begin++;
+        } else if (*wanted.begin == '\\') {
+            wanted.begin++;
+        } else {
+            return NULL;
+        }
+    }
+
+    return text.begin;
 }
 
 /* As in `password x`, `"password": "x"` or `the password is x`. */
@@ -61,16 +152,17 @@ static bool follows_name(const char *begin, const char *at) {
            !(is_token && isdigit((unsigned char)*at));
 }
 
-static bool is_in_scope(struct byte_range text, const char *at, const struct known_value *value) {
-    const int before = at > text.begin ? (unsigned char)at[-1] : ' ';
-    const int after = at + value->length < text.end ? (unsigned char)at[value->length] : ' ';
+static bool is_in_scope(struct byte_range text, struct byte_range found,
+                        const struct known_value *value) {
+    const int before = found.begin > text.begin ? (unsigned char)found.begin[-1] : ' ';
+    const int after = found.end < text.end ? (unsigned char)*found.end : ' ';
     if (value->scope == REDACT_ANYWHERE)
         return true;
     if (isalnum(before) || isalnum(after))
         return false;
 
     return value->scope == REDACT_AS_WORD || (before == ':' && after == '@') ||
-           follows_name(text.begin, at);
+           follows_name(text.begin, found.begin);
 }
 
 /* Returns the longest of the first known values at or after `from`, or a range of NULLs. */
@@ -81,16 +173,18 @@ static struct byte_range find_value(struct byte_range text, const char *from) {
         if (seconds == 0 || (at + 1 < text.end && (seconds & bit_of(at[1])) == 0))
             continue;
 
-        size_t longest = 0;
+        struct byte_range longest = { at, at };
         for (const struct known_value *value = values; value < values + count; value++) {
-            if (*value->bytes == *at && value->length > longest &&
-                value->length <= (size_t)(text.end - at) &&
-                memcmp(at, value->bytes, value->length) == 0 && is_in_scope(text, at, value))
-                longest = value->length;
+            const char *end = *value->bytes == *at || !is_plain(*value->bytes)
+                                  ? match((struct byte_range){ at, text.end }, value)
+                                  : NULL;
+            if (end != NULL && end > longest.end &&
+                is_in_scope(text, (struct byte_range){ at, end }, value))
+                longest.end = end;
         }
 
-        if (longest > 0)
-            return (struct byte_range){ at, at + longest };
+        if (longest.end > at)
+            return longest;
     }
 
     return (struct byte_range){};
@@ -132,14 +226,25 @@ bool redaction_next(struct redaction *self, struct byte_range *out) {
     return false;
 }
 
-void redact_copy(const char *text, size_t length, char *copy, size_t count) {
-    struct redaction secrets = redaction_begin(text, length);
-    for (struct byte_range secret;
-         redaction_next(&secrets, &secret) && secret.begin < text + count;)
-        memset(copy + (secret.begin - text), '*',
-               (size_t)((secret.end < text + count ? secret.end : text + count) - secret.begin));
+static void hide(struct redaction secrets, struct byte_range part, char *copy) {
+    for (struct byte_range secret; redaction_next(&secrets, &secret) && secret.begin < part.end;) {
+        for (const char *at = secret.begin > part.begin ? secret.begin : part.begin;
+             at < secret.end && at < part.end; at++)
+            copy[at - part.begin] = *at == '\n' ? '\n' : '*';
+    }
+}
+
+void redact_part(struct byte_range text, struct byte_range part, char *copy) {
+    hide(redaction_begin(text.begin, (size_t)(text.end - text.begin)), part, copy);
 }
 
 void redact_in_place(char *text, size_t length) {
-    redact_copy(text, length, text, length);
+    hide(redaction_begin(text, length), (struct byte_range){ text, text + length }, text);
+}
+
+void redact_forms_in_place(char *text, size_t length) {
+    const struct byte_range all = { text, text + length };
+    const struct redaction secrets = { all, text, .form = secret_forms_find(all, text) };
+    if (secrets.form.begin != NULL)
+        hide(secrets, all, text);
 }

@@ -6,6 +6,8 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "core/base/byte_range.h"
+#include "core/base/escaped_scan.h"
 #include "core/base/macros.h"
 #include "core/base/text.h"
 
@@ -28,22 +30,14 @@ static bool is_digit(char c) {
     return c >= '0' && c <= '9';
 }
 
-static size_t length_of(struct byte_range text) {
-    return (size_t)(text.end - text.begin);
-}
-
-static bool starts_with(struct byte_range text, const char *prefix) {
-    return length_of(text) >= strlen(prefix) && memcmp(text.begin, prefix, strlen(prefix)) == 0;
-}
-
 static bool contains(struct byte_range text, const char *part) {
-    return text_find(text.begin, length_of(text), part) >= 0;
+    return text_find(text.begin, range_length(text), part) >= 0;
 }
 
 /* `words` are in lower case, with a space before and after each. */
 static bool is_one_of(struct byte_range word, const char *words) {
     char wanted[24] = " ";
-    if (length_of(word) > sizeof wanted - 3)
+    if (range_length(word) > sizeof wanted - 3)
         return false;
 
     char *out = wanted + 1;
@@ -51,6 +45,15 @@ static bool is_one_of(struct byte_range word, const char *words) {
         *out++ = is_upper(*at) ? (char)(*at - 'A' + 'a') : *at;
     *out = ' ';
     return strstr(words, wanted) != NULL;
+}
+
+/* Returns the part of its line that precedes `at`, or the end of a long one. */
+static struct byte_range line_before(struct byte_range text, const char *at) {
+    constexpr ptrdiff_t BYTES_MAX = 256;
+    const char *begin = at;
+    while (begin > text.begin && begin[-1] != '\n' && at - begin < BYTES_MAX)
+        begin--;
+    return (struct byte_range){ begin, at };
 }
 
 /* ---- names ---- */
@@ -109,148 +112,15 @@ static struct byte_range last_name(struct byte_range text) {
         at > text.begin && text.end - at < NAME_BYTES_MAX &&
         (is_letter(at[-1]) || is_digit(at[-1]) || at[-1] == '-' || at[-1] == '_' || at[-1] == '.'))
         at--;
+
+    /* The end of a colour, as in ESC [1m, is no part of it. */
+    const char *colour = at;
+    while (colour < text.end && is_digit(*colour))
+        colour++;
+    if (at > text.begin && (at[-1] == '[' || at[-1] == ';') && colour > at &&
+        text.end - colour > 1 && *colour == 'm')
+        at = colour + 1;
     return (struct byte_range){ at, text.end };
-}
-
-/* ---- escaped characters.  `rest` is the text that is still to be read. ---- */
-
-/* One character, at any depth of escaping.  Its value is NUL at the end of a line. */
-struct character {
-    char value;
-    size_t backslashes; /* before it */
-    const char *end;
-};
-
-static struct character peek(struct byte_range rest) {
-    if (starts_with(rest, "'\\''")) /* a quote within the quotes of a shell */
-        return (struct character){ '\'', 1, rest.begin + strlen("'\\''") };
-
-    struct character next = { .end = rest.begin };
-    for (; next.end < rest.end && *next.end == '\\'; next.end++)
-        next.backslashes++;
-
-    rest.begin = next.end;
-    uint64_t code;
-    if (next.backslashes > 0 && length_of(rest) >= strlen("u00XX") && starts_with(rest, "u00") &&
-        text_parse_uint((char[]){ '0', 'x', rest.begin[3], rest.begin[4] }, 4, &code)) {
-        next.value = (char)code;
-        next.end += strlen("u00XX");
-    } else if (next.end < rest.end) {
-        next.value = *next.end++;
-    }
-
-    if (next.value == '\n' || next.value == '\r')
-        next.value = '\0';
-    return next;
-}
-
-static bool is_end_or(struct byte_range rest, const char *characters) {
-    return strchr(characters, peek(rest).value) != NULL;
-}
-
-static bool consume(struct byte_range *rest, const char *characters) {
-    const struct character next = peek(*rest);
-    if (next.value == '\0' || strchr(characters, next.value) == NULL)
-        return false;
-
-    rest->begin = next.end;
-    return true;
-}
-
-static bool consume_all(struct byte_range *rest, const char *characters) {
-    const char *start = rest->begin;
-    while (consume(rest, characters))
-        continue;
-    return rest->begin > start;
-}
-
-/* Skips blanks and the colours of a terminal.  Returns true if there was a blank. */
-static bool consume_blanks(struct byte_range *rest) {
-    bool has_blank = consume_all(rest, " \t");
-    while (consume(rest, "\033")) {
-        (void)consume_all(rest, "[0123456789;");
-        (void)consume(rest, "m");
-        has_blank |= consume_all(rest, " \t");
-    }
-
-    return has_blank;
-}
-
-/* Returns true if an enclosing quoted string ends here. */
-static bool ends_string(struct byte_range rest) {
-    if (consume_all(&rest, "'`")) {
-        (void)consume_all(&rest, ")]}.,;:");
-        return is_end_or(rest, " \t\"`");
-    }
-    if (!consume_all(&rest, "\""))
-        return false;
-
-    (void)consume_all(&rest, "}])");
-    return consume(&rest, ",") ? is_end_or(rest, "\" {") : is_end_or(rest, " \t\"'`");
-}
-
-/* Returns the text up to a blank, one of `stops`, or the end of the enclosing string. */
-static struct byte_range first_word(struct byte_range rest, const char *stops) {
-    const char *begin = rest.begin;
-    while (!is_end_or(rest, " \t\033") && !is_end_or(rest, stops) && !ends_string(rest)) {
-        if (!consume_all(&rest, "\"") && !consume_all(&rest, "'`"))
-            rest.begin = peek(rest).end;
-    }
-
-    return (struct byte_range){ begin, rest.begin };
-}
-
-/* Counts the quotes that are escaped as often as the opening one, and consumes them. */
-static size_t consume_quotes_like(struct byte_range *rest, struct character opening) {
-    /* One backslash in the value itself is escaped to this many. */
-    const size_t per_backslash = 2 * (opening.backslashes + 1);
-
-    for (size_t count = 0;; count++) {
-        const struct character next = peek(*rest);
-        if (next.value != opening.value || next.backslashes % per_backslash != opening.backslashes)
-            return count;
-        rest->begin = next.end;
-    }
-}
-
-/* Returns what is between the quote that `rest` begins with and its partner, or the line's end. */
-static struct byte_range first_quoted(struct byte_range rest) {
-    const struct character opening = peek(rest);
-
-    /* In a CSV cell, all quotes are doubled. */
-    const bool is_doubled =
-        starts_with(rest, "\"\"") && (starts_with(rest, "\"\"\"") || !ends_string(rest));
-    const size_t width = is_doubled ? 2 : 1;
-    const char *begin = opening.end + is_doubled;
-
-    for (rest.begin = begin; peek(rest).value != '\0';) {
-        const char *end = rest.begin;
-        const struct character next = peek(rest);
-
-        /* Two quotes in a row stand for one within the value. */
-        const size_t quotes = consume_quotes_like(&rest, opening);
-        if (quotes / width % 2 == 1)
-            return (struct byte_range){ begin, end + (next.backslashes - opening.backslashes) };
-        if (quotes == 0)
-            rest.begin = next.end;
-    }
-
-    return (struct byte_range){ begin, rest.begin };
-}
-
-static bool starts_with_quote(struct byte_range rest) {
-    return consume(&rest, "\"'");
-}
-
-/* Returns the quoted string, or the word without a final separator. */
-static struct byte_range first_value(struct byte_range rest, const char *stops) {
-    if (starts_with_quote(rest))
-        return first_quoted(rest);
-
-    struct byte_range word = first_word(rest, stops);
-    if (word.end > word.begin && (word.end[-1] == ',' || word.end[-1] == ';'))
-        word.end--;
-    return word;
 }
 
 /* ---- values that are no secrets ---- */
@@ -258,45 +128,49 @@ static struct byte_range first_value(struct byte_range rest, const char *stops) 
 /* As in `42`, `42.`, `42)`, `4.2` or `42&k=v`; also the name of a node, in a token ring. */
 static bool is_fencing_token(struct byte_range value) {
     constexpr size_t DIGITS_MAX = 20;
-    if (length_of(value) == 1 && is_upper(*value.begin))
+    if (range_length(value) == 1 && is_upper(*value.begin))
         return true;
 
     const char *begin = value.begin;
-    (void)consume(&value, "-");
-    (void)consume_all(&value, "0123456789");
+    (void)scan_consume(&value, "-");
+    (void)scan_consume_all(&value, "0123456789");
     const size_t digits = (size_t)(value.begin - begin);
-    (void)consume_all(&value, "0123456789.:");
-    return digits > 0 && digits <= DIGITS_MAX && is_end_or(value, "\"',;&)]}");
+    (void)scan_consume_all(&value, "0123456789.:");
+    return digits > 0 && digits <= DIGITS_MAX && scan_is_end_or(value, "\"',;&)]}");
 }
 
 /* A reference to a variable, or a regular expression, must survive in a command to be repeated. */
 static bool is_placeholder(struct byte_range value) {
     if (value.begin == value.end || is_one_of(value, " true false null "))
         return true;
-    if (*value.begin == '$')
-        return starts_with(value, "${") || starts_with(value, "$(") ||
-               (length_of(value) > 1 && is_upper(value.begin[1]) &&
-                secret_forms_ends_in_name(value));
-    if (*value.begin == '<')
-        return value.end[-1] == '>';
+    if (range_starts_with(value, "${"))
+        return !contains(value, "-") && !contains(value, "="); /* a default is a secret */
+
+    struct byte_range rest = value;
+    if (scan_consume(&rest, "$"))
+        return scan_consume(&rest, "(") ||
+               (scan_consume_all(&rest, "ABCDEFGHIJKLMNOPQRSTUVWXYZ_") &&
+                scan_is_end_or(rest, ";&"));
+    if (scan_consume(&rest, "<"))
+        return scan_consume_all(&rest, "abcdefghijklmnopqrstuvwxyz-") && scan_consume(&rest, ">");
 
     return contains(value, "(?<") || contains(value, "(?P<") || contains(value, "[0-9]") ||
            contains(value, "\\d+") || contains(value, "\\w+") || contains(value, "\\S+") ||
-           starts_with(value, ".*") || starts_with(value, ".+");
+           range_starts_with(value, ".*") || range_starts_with(value, ".+");
 }
 
 /* Returns true for punctuation, an option, or a word that continues a message about a login. */
 static bool is_prose(struct byte_range word) {
     static const char words[] =
-        " a access an and are as at authentication before but by called can cannot command context "
-        "denied does empty eof error expired fail failed fails failure flag for from has header if "
-        "in incorrect invalid is it may missing must nil no none not ok on option or permission "
-        "refused rejected required set should text that the timeout to token unknown unset was "
-        "when will "
-        "with without wrong yes ";
+        " a access an and are as at authentication before but by called can cannot command "
+        "connection context could denied dial does empty eof error expired fail failed fails "
+        "failure flag for from has header if in incorrect invalid is it may missing must needs "
+        "nil no none not ok on open operation option or permission refused rejected required rpc "
+        "set should text that the timeout to token unable unexpected unknown unset was when will "
+        "with without would wrong yes ";
     while (word.end > word.begin && strchr(".,:;)!|{[>", word.end[-1]) != NULL)
         word.end--;
-    return word.begin == word.end || starts_with(word, "--") || is_one_of(word, words);
+    return word.begin == word.end || range_starts_with(word, "--") || is_one_of(word, words);
 }
 
 /* Returns true if `word`, a plain word or number, has another word after it in `text`. */
@@ -324,7 +198,7 @@ static bool looks_generated(struct byte_range word, size_t bytes_min) {
         has_digit |= is_digit(*at);
     }
 
-    return length_of(word) >= bytes_min && has_lower + has_upper + has_digit >= 2 &&
+    return range_length(word) >= bytes_min && has_lower + has_upper + has_digit >= 2 &&
            !is_prose(word) && !contains(word, "=");
 }
 
@@ -335,36 +209,41 @@ enum { PASSWORD_BYTES_MIN = 5, KEY_BYTES_MIN = 16 }; /* where only a blank prece
 /* What is between a name and its value. */
 struct separator {
     bool is_key_quoted, has_equals, has_colon, has_blank;
+    bool is_empty; /* as in `NAME= command`, unless the blank is a slip */
 };
 
 static struct separator consume_separator(struct byte_range *rest) {
     struct separator found = {};
-    (void)consume_all(rest, "0123456789"); /* PASSWORD2 */
-    found.is_key_quoted = consume_all(rest, "\"'");
-    found.has_blank = consume_blanks(rest);
-    found.has_equals = consume(rest, "=");
-    found.has_colon = !found.has_equals && consume(rest, ":");
+    (void)scan_consume_all(rest, "_0123456789"); /* PASSWORD_2 */
+    found.is_key_quoted = scan_consume_all(rest, "\"'");
+    if (found.is_key_quoted)
+        (void)scan_consume(rest, "]");
+    found.has_blank = scan_consume_blanks(rest);
+    const bool had_blank = found.has_blank;
+    found.has_equals = scan_consume(rest, "=");
+    found.has_colon = !found.has_equals && scan_consume(rest, ":");
     if (found.has_equals)
-        (void)consume(rest, ">");
+        (void)scan_consume(rest, ">");
 
     /* In a list of arguments, a comma takes the place of a blank. */
     if (found.has_equals || found.has_colon)
-        found.has_blank = consume_blanks(rest);
-    else if (found.is_key_quoted && consume(rest, ","))
-        found.has_blank = consume_blanks(rest) || starts_with_quote(*rest);
+        found.has_blank = scan_consume_blanks(rest);
+    else if (found.is_key_quoted && scan_consume(rest, ","))
+        found.has_blank = scan_consume_blanks(rest) || scan_starts_with_quote(*rest);
+    found.is_empty = found.has_equals && found.has_blank && !had_blank;
     return found;
 }
 
 /* `rest` begins with the value of an HTTP header, or with its quote. */
 static struct byte_range find_in_header(struct byte_range rest) {
-    if (starts_with_quote(rest))
-        rest = first_quoted(rest);
+    if (scan_starts_with_quote(rest))
+        rest = scan_first_quoted(rest);
 
-    struct byte_range word = first_value(rest, "");
+    struct byte_range word = scan_first_value(rest, "");
     if (is_one_of(word, " apikey basic bearer digest negotiate token ")) {
         rest.begin = word.end;
-        (void)consume_blanks(&rest);
-        word = first_value(rest, "");
+        (void)scan_consume_blanks(&rest);
+        word = scan_first_value(rest, "");
     }
 
     return is_prose(word) ? NO_SECRET : word;
@@ -373,13 +252,13 @@ static struct byte_range find_in_header(struct byte_range rest) {
 /* Of two arguments, the first is a user's name.  Both are hidden, since the second may be prose. */
 static struct byte_range with_second_argument(struct byte_range first, struct byte_range text) {
     struct byte_range rest = { first.end, text.end };
-    const bool is_quoted = consume_all(&rest, "\"'");
+    const bool is_quoted = scan_consume_all(&rest, "\"'");
     if (is_quoted)
-        (void)consume(&rest, ",");
-    if ((!consume_blanks(&rest) && !is_quoted) || is_quoted != starts_with_quote(rest))
+        (void)scan_consume(&rest, ",");
+    if ((!scan_consume_blanks(&rest) && !is_quoted) || is_quoted != scan_starts_with_quote(rest))
         return first;
 
-    const struct byte_range second = first_value(rest, "");
+    const struct byte_range second = scan_first_value(rest, "");
     const bool is_other = is_prose(second) || secret_forms_ends_in_name(second) ||
                           second.end[-1] == ':' || (!is_quoted && contains(second, "="));
     return is_other ? first : (struct byte_range){ first.begin, second.end };
@@ -388,13 +267,13 @@ static struct byte_range with_second_argument(struct byte_range first, struct by
 /* `rest` follows the name and a blank. */
 static struct byte_range find_argument(struct byte_range name, enum name_kind kind,
                                        struct separator separator, struct byte_range rest) {
-    const bool is_quoted = starts_with_quote(rest);
+    const bool is_quoted = scan_starts_with_quote(rest);
     const bool is_keyword = kind == NAME_DIRECTIVE || kind == NAME_LOGIN;
-    struct byte_range value = first_value(rest, "");
+    struct byte_range value = scan_first_value(rest, "");
     if (separator.is_key_quoted && !is_quoted)
         return NO_SECRET;
 
-    if (is_keyword || (*name.begin == '-' && kind != NAME_AUTH)) {
+    if (is_keyword || *name.begin == '-') {
         if (!is_quoted && is_prose(value))
             return NO_SECRET;
         return kind == NAME_LOGIN ? with_second_argument(value, rest) : value;
@@ -406,8 +285,8 @@ static struct byte_range find_argument(struct byte_range name, enum name_kind ki
         return kind == NAME_PASSWORD ? value : NO_SECRET;
     if (is_one_of(value, " is ")) {
         rest.begin = value.end;
-        (void)consume_blanks(&rest);
-        value = first_value(rest, "");
+        (void)scan_consume_blanks(&rest);
+        value = scan_first_value(rest, "");
     }
 
     const bool is_password = kind == NAME_PASSWORD || kind == NAME_AUTH;
@@ -418,19 +297,21 @@ static struct byte_range find_argument(struct byte_range name, enum name_kind ki
 /* `rest` follows the name and its `=` or `:`. */
 static struct byte_range find_assigned(struct byte_range name, enum name_kind kind,
                                        struct separator separator, struct byte_range rest) {
-    const bool is_quoted = starts_with_quote(rest);
-    if (is_quoted && !separator.is_key_quoted && ends_string(rest) &&
-        peek((struct byte_range){ peek(rest).end, rest.end }).value != ' ')
+    const bool is_quoted = scan_starts_with_quote(rest);
+    if (is_quoted && !separator.is_key_quoted && scan_ends_string(rest) &&
+        scan_peek((struct byte_range){ scan_peek(rest).end, rest.end }).value != ' ')
         return NO_SECRET; /* the quote closes an enclosing string */
 
-    if (separator.is_key_quoted && consume(&rest, "[")) {
+    if (separator.is_key_quoted && scan_consume(&rest, "[")) {
         const char *end = rest.begin;
         while (end < rest.end && *end != ']' && *end != '\n')
             end++;
         return (struct byte_range){ rest.begin, end };
     }
 
-    const struct byte_range value = first_value(rest, separator.is_key_quoted ? ",{}" : "");
+    const struct byte_range value = scan_first_value(rest, separator.is_key_quoted ? ",{}" : "");
+    if (separator.is_empty && !is_quoted && (is_upper(name.end[-1]) || contains(value, "=")))
+        return NO_SECRET;
     if (kind == NAME_AUTH)
         return looks_generated(value, KEY_BYTES_MIN) ? value : NO_SECRET;
     if (separator.has_equals || separator.is_key_quoted || is_quoted)
@@ -440,9 +321,42 @@ static struct byte_range find_assigned(struct byte_range name, enum name_kind ki
     const bool is_password = kind != NAME_SECRET && kind != NAME_TOKEN;
     if (!separator.has_blank)
         return is_password || looks_generated(value, PASSWORD_BYTES_MIN) ? value : NO_SECRET;
-    if (is_prose(value) || (starts_with(name, "PASS") && length_of(name) == strlen("PASS")))
+    if (is_prose(value) ||
+        (range_starts_with(name, "PASS") && range_length(name) == strlen("PASS")))
         return NO_SECRET;
     return is_password || contains(name, "_") || !begins_sentence(value, rest) ? value : NO_SECRET;
+}
+
+/* `rest` follows "PRIVATE KEY-----".  Returns the key, up to its last line. */
+static struct byte_range find_private_key(struct byte_range rest) {
+    constexpr size_t KEY_BYTES_MAX = 8192;
+    const size_t bytes = range_length(rest) < KEY_BYTES_MAX ? range_length(rest) : KEY_BYTES_MAX;
+    const int end = text_find(rest.begin, bytes, "-----END");
+    return end >= 0 ? (struct byte_range){ rest.begin, rest.begin + end }
+                    : scan_first_word(rest, "");
+}
+
+/* Finds the value in <password>x</password>, {"name": "PASSWORD", "value": "x"} and
+ * ('password', 'x').  `rest` follows the name. */
+static struct byte_range find_in_pair(struct byte_range text, struct byte_range name,
+                                      struct byte_range rest) {
+    const char before = name.begin > text.begin ? name.begin[-1] : ' ';
+    if (before == '<' && scan_consume(&rest, ">"))
+        return scan_first_word(rest, "<");
+
+    const struct separator separator = consume_separator(&rest);
+    if (!separator.is_key_quoted || separator.has_colon || separator.has_equals ||
+        !scan_starts_with_quote(rest))
+        return NO_SECRET;
+
+    const struct byte_range next = scan_first_quoted(rest);
+    rest.begin = next.end;
+    if (is_one_of(next, " value ") && consume_separator(&rest).has_colon)
+        return scan_first_value(rest, ",{}");
+    return name.begin - text.begin > 1 && name.begin[-2] == '(' && *name.begin != '-' &&
+                   is_lower(name.end[-1])
+               ? next
+               : NO_SECRET;
 }
 
 /* Returns the secret after the name, if any, that ends at `at`. */
@@ -453,9 +367,18 @@ static struct byte_range find_after_name(struct byte_range text, const char *at)
 
     const struct byte_range name = last_name((struct byte_range){ text.begin, at });
     struct byte_range rest = { at, text.end };
+    if (range_starts_with(rest, "-----") && contains(line_before(text, at), "-----BEGIN"))
+        return find_private_key((struct byte_range){ at + strlen("-----"), text.end });
+
+    const bool is_plain = kind == NAME_PASSWORD || kind == NAME_SECRET || kind == NAME_TOKEN;
+    const struct byte_range paired = is_plain ? find_in_pair(text, name, rest) : NO_SECRET;
+    if (paired.begin != NULL)
+        return kind == NAME_TOKEN && is_fencing_token(paired) ? NO_SECRET : paired;
+
     const struct separator separator = consume_separator(&rest);
+    const bool is_reference = name.begin > text.begin && name.begin[-1] == '$';
     const bool is_assigned = separator.has_equals || separator.has_colon;
-    if (!is_assigned && !separator.has_blank)
+    if (!is_assigned && (!separator.has_blank || is_reference))
         return NO_SECRET;
 
     if (kind == NAME_HEADER) {
@@ -474,7 +397,7 @@ static struct byte_range find_after_name(struct byte_range text, const char *at)
 
 static bool consume_scheme_end(struct byte_range *rest) {
     struct byte_range after = *rest;
-    if (!consume(&after, ":") || !consume(&after, "/") || !consume(&after, "/"))
+    if (!scan_consume(&after, ":") || !scan_consume(&after, "/") || !scan_consume(&after, "/"))
         return false;
 
     *rest = after;
@@ -487,47 +410,38 @@ static struct byte_range find_in_url(struct byte_range rest) {
         return NO_SECRET;
 
     /* Without a password, the user may be an access token. */
-    const struct byte_range user = first_word(rest, ":/[@");
+    const struct byte_range user = scan_first_word(rest, ":/[@");
     rest.begin = user.end;
-    if (peek(rest).value == '@' && looks_generated(user, KEY_BYTES_MIN))
+    if (scan_peek(rest).value == '@' && looks_generated(user, KEY_BYTES_MIN))
         return user;
 
-    rest.begin = first_word(rest, ":/[").end;
-    if (!consume(&rest, ":"))
+    rest.begin = scan_first_word(rest, ":/[").end;
+    if (!scan_consume(&rest, ":"))
         return NO_SECRET;
 
     /* A number before a path, or before the next host of a list, is a port. */
     struct byte_range password = { rest.begin, rest.begin };
-    if (consume_all(&rest, "0123456789") && is_end_or(rest, "/,"))
+    if (scan_consume_all(&rest, "0123456789") && scan_is_end_or(rest, "/,"))
         return NO_SECRET;
 
     /* An `@` in a password is often not escaped, so use the last one. */
     do {
-        rest.begin = first_word(rest, ":@").end;
-        if (peek(rest).value == '@')
+        rest.begin = scan_first_word(rest, ":@").end;
+        if (scan_peek(rest).value == '@')
             password.end = rest.begin;
-    } while (!consume_scheme_end(&rest) && consume(&rest, ":@"));
+    } while (!consume_scheme_end(&rest) && scan_consume(&rest, ":@"));
 
     return password;
 }
 
-/* Returns the part of its line that precedes `at`, or the end of a long one. */
-static struct byte_range line_before(struct byte_range text, const char *at) {
-    constexpr ptrdiff_t BYTES_MAX = 256;
-    const char *begin = at;
-    while (begin > text.begin && begin[-1] != '\n' && at - begin < BYTES_MAX)
-        begin--;
-    return (struct byte_range){ begin, at };
-}
-
 static struct byte_range after_colon(struct byte_range login) {
-    const char *colon = memchr(login.begin, ':', length_of(login));
+    const char *colon = memchr(login.begin, ':', range_length(login));
     return colon != NULL ? (struct byte_range){ colon + 1, login.end } : NO_SECRET;
 }
 
 /* Go's drivers write user:password@tcp(host). */
 static struct byte_range find_in_data_source(struct byte_range text, const char *at) {
-    if (!starts_with((struct byte_range){ at, text.end }, "@tcp("))
+    if (!range_starts_with((struct byte_range){ at, text.end }, "@tcp("))
         return NO_SECRET;
 
     const struct byte_range line = line_before(text, at);
@@ -537,27 +451,35 @@ static struct byte_range find_in_data_source(struct byte_range text, const char 
     return after_colon((struct byte_range){ begin, at });
 }
 
-/* Returns the password in the option of a client, if any, that follows the blank at `at`. */
+/* Returns the password in the option of a client, if any, that follows the blank or quote at `at`.
+ */
 static struct byte_range find_in_client_option(struct byte_range text, const char *at) {
+    enum value { NEXT_WORD, ATTACHED, AFTER_USER /* the next word is USER:PASSWORD */ };
     static const struct {
         const char *client, *option;
-        bool has_user; /* USER:PASSWORD */
+        enum value value;
     } options[] = {
-        { "redis-", " -a ", false },     { "valkey-", " -a ", false },
-        { "mysql", " -p", false },       { "mariadb", " -p", false },
-        { "mongosh", " -p ", false },    { "curl", " -u ", true },
-        { "curl", " --user ", true },    { "etcdctl", " --user ", true },
-        { "etcdctl", " --user=", true },
+        { "redis-", "-a", NEXT_WORD },    { "valkey-", "-a", NEXT_WORD },
+        { "mongosh", "-p", NEXT_WORD },   { "sshpass", "-p", NEXT_WORD },
+        { "mysql", "-p", ATTACHED },      { "mariadb", "-p", ATTACHED },
+        { "setuser", ">", ATTACHED },     { "curl", "-u", AFTER_USER },
+        { "curl", "--user", AFTER_USER }, { "etcdctl", "--user", AFTER_USER },
     };
 
     for (size_t i = 0; i < COUNT_OF(options); i++) {
-        struct byte_range rest = { at, text.end };
-        if (!starts_with(rest, options[i].option) ||
+        struct byte_range rest = { at + 1, text.end };
+        if (!range_starts_with(rest, options[i].option) ||
             !contains(line_before(text, at), options[i].client))
             continue;
 
         rest.begin += strlen(options[i].option);
-        return options[i].has_user ? after_colon(first_value(rest, "")) : first_value(rest, "");
+        if (options[i].value == ATTACHED)
+            return scan_ends_string(rest) ? NO_SECRET : scan_first_value(rest, "");
+
+        const struct separator separator = consume_separator(&rest);
+        if (separator.has_blank || separator.has_equals)
+            return options[i].value == AFTER_USER ? after_colon(scan_first_value(rest, ""))
+                                                  : scan_first_value(rest, "");
     }
 
     return NO_SECRET;
@@ -590,7 +512,8 @@ static byte_vector mark_candidates(const char *at) {
 #undef X
     return (fits & ((next < 'a') | (next > 'z'))) | ((first == '@') & (second == 't')) |
            ((first == ':') & ((second == '/') | (second == '\\'))) |
-           ((first == ' ') & (second == '-'));
+           (((first == ' ') | (first == '\'') | (first == '"')) &
+            ((second == '-') | (second == '>')));
 }
 
 static struct byte_range find_at(struct byte_range text, const char *at) {
@@ -598,7 +521,7 @@ static struct byte_range find_at(struct byte_range text, const char *at) {
         return find_in_url((struct byte_range){ at, text.end });
     if (*at == '@')
         return find_in_data_source(text, at);
-    if (*at == ' ' && at[1] == '-')
+    if (at[1] == '-' || at[1] == '>')
         return find_in_client_option(text, at);
     return find_after_name(text, at + LETTERS);
 }

@@ -62,7 +62,9 @@ void text_append_n(struct text *self, const char *string, size_t length) {
     self->data[self->length] = '\0';
     if (fitting < length) {
         /* What is left of a secret might not be recognized later. */
-        redact_copy(string, length, self->data + self->length - fitting, fitting);
+        redact_part((struct byte_range){ string, string + length },
+                    (struct byte_range){ string, string + fitting },
+                    self->data + self->length - fitting);
         overflow(self);
     }
 }

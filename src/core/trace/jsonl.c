@@ -740,7 +740,6 @@ static void read_value(struct json_parser *parser, const struct json_field *fiel
     if (field->type == FIELD_TEXT) {
         struct text text = text_init(at, field->bytes);
         json_decode_string(value, &text);
-        redact_in_place(text.data, text.length); /* an earlier release hid less */
         if (text.truncated)
             fail(parser, "field `%s` is longer than %zu bytes", field->name, field->bytes - 1);
     } else if (field->type == FIELD_COMMAND) {

@@ -20,8 +20,11 @@ static struct short_text numbered_name(const char *first, uint8_t node) {
     const int length = (int)strlen(first);
     const int number = node + (first[length - 1] == '1');
     const int width = length > 1 && first[length - 2] == '0' ? 2 : 1;
-    return short_format("%.*s%s%d", length - width, first, width == 2 && number < 10 ? "0" : "",
-                        number);
+    struct short_text name;
+    struct text text = text_init(name.data, sizeof name.data);
+    text_append_n(&text, first, (size_t)(length - width));
+    text_appendf(&text, "%0*d", width, number);
+    return name;
 }
 
 struct short_text node_names_at(const char *names, uint8_t node) {
@@ -33,7 +36,11 @@ struct short_text node_names_at(const char *names, uint8_t node) {
 
     for (uint8_t i = 0; i < node; i++)
         names += strcspn(names, ",") + 1;
-    return short_format("%.*s", (int)strcspn(names, ","), names);
+
+    struct short_text name;
+    struct text text = text_init(name.data, sizeof name.data);
+    text_append_n(&text, names, strcspn(names, ","));
+    return name;
 }
 
 struct short_text node_address(uint8_t node, uint8_t generation) {

@@ -24,6 +24,7 @@
 #include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
 #include "logs/read/valkey.h"
+#include "runtime/threads/memory.h"
 
 enum {
     NAME_BYTES_MAX = 253,  /* the longest name in the DNS */
@@ -39,7 +40,7 @@ static inline struct slice sanitize(char *at, char *end) {
     while (end > at && (is_blank(end[-1]) || end[-1] == '\r' || end[-1] == '\n'))
         end--;
     memset(end, 0, LOG_PADDING_BYTES);
-    redact_in_place(at, (size_t)(end - at));
+    redact_forms_in_place(at, (size_t)(end - at));
     return slice_between(at, end);
 }
 
@@ -952,9 +953,18 @@ static char *write_partial_excerpt(const struct log_line *self, struct slice mat
 
 void line_write_excerpt(const struct log_line *self, struct slice match, char *out) {
     const struct slice plain = self->plain;
-    char *end = plain.length > 0 && plain.length < FACT_TEXT_BYTES
-                    ? append(out, slice_between(skip_blanks(plain.data), plain.data + plain.length),
-                             SIZE_MAX)
-                    : write_partial_excerpt(self, match, out);
-    *end = '\0';
+    if (plain.length > 0 && plain.length < FACT_TEXT_BYTES) {
+        *append(out, slice_between(skip_blanks(plain.data), plain.data + plain.length), SIZE_MAX) =
+            '\0';
+        return;
+    }
+
+    /* A known secret must be hidden before the line is cut. */
+    char *text = memcpy(xcalloc(self->text.length + 1, 1), self->text.data, self->text.length);
+    struct log_line redacted = *self;
+    redact_in_place(text, self->text.length);
+    redacted.text.data = text;
+    match.data = text + (match.data - self->text.data);
+    *write_partial_excerpt(&redacted, match, out) = '\0';
+    free(text);
 }

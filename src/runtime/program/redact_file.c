@@ -12,7 +12,7 @@
 #include "core/base/redact.h"
 #include "runtime/threads/memory.h"
 
-enum { CONTEXT_BYTES = 16 << 10 }; /* read before and after a range */
+enum { CONTEXT_BYTES = 8 << 10 }; /* read before and after a range */
 
 /* A range of a file with the text around it, as it is and with its secrets hidden. */
 struct window {
@@ -33,15 +33,10 @@ static struct window read_window(int fd, size_t bytes, int64_t offset) {
         return self;
     }
 
-    /* No secret spans lines, so only the lines that touch the range are searched. */
     const size_t end = (size_t)got < self.before + bytes ? (size_t)got : self.before + bytes;
-    const char *first = memrchr(self.raw, '\n', self.before);
-    const char *last = memchr(self.raw + end, '\n', (size_t)got - end);
-    const size_t from = first != NULL ? (size_t)(first - self.raw) : 0;
-    const size_t until = last != NULL ? (size_t)(last - self.raw) : (size_t)got;
-
-    memcpy(self.hidden + from, self.raw + from, end - from);
-    redact_copy(self.raw + from, until - from, self.hidden + from, end - from);
+    const struct byte_range part = { self.raw + self.before, self.raw + end };
+    memcpy(self.hidden + self.before, part.begin, end - self.before);
+    redact_part((struct byte_range){ self.raw, self.raw + got }, part, self.hidden + self.before);
     self.count = (ssize_t)(end - self.before);
     return self;
 }

@@ -1,14 +1,12 @@
 /* Compares two JSON lines, descending to the innermost member that differs. */
 #include "runtime/program/response_diff.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/json.h"
 #include "core/base/redact.h"
 #include "core/base/text.h"
 #include "runtime/program/response.h"
-#include "runtime/threads/memory.h"
 
 enum { PATH_BYTES = 60, VALUE_BYTES = 40, CONTEXT_BYTES = 10, NAME_BYTES_MAX = 200 };
 
@@ -111,11 +109,11 @@ static void append_value(struct span value, size_t differs_at, struct text *out)
         from--;
 
     struct text part = text_local(VALUE_BYTES + sizeof "...");
-    char *redacted = memcpy(xmalloc(value.length + 1), value.data, value.length);
-    redact_in_place(redacted, value.length);
-    text_append_n(&part, redacted + from, value.length - from);
+    text_append_n(&part, value.data + from, value.length - from);
+    redact_part((struct byte_range){ value.data, value.data + value.length },
+                (struct byte_range){ value.data + from, value.data + from + part.length },
+                part.data);
     text_appendf(out, "%s%s", from > 0 ? "..." : "", part.data);
-    free(redacted);
 }
 
 /* Returns the body of a line that is a message with a type, or NULL. */

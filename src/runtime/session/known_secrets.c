@@ -32,10 +32,6 @@ static char list[KNOWN_SECRETS_LIST_BYTES];
 static char pool[KNOWN_SECRETS_POOL_BYTES];
 static size_t pool_bytes;
 
-static size_t length_of(struct byte_range text) {
-    return (size_t)(text.end - text.begin);
-}
-
 static struct byte_range range_of(const char *string) {
     return (struct byte_range){ string, string + strlen(string) };
 }
@@ -48,9 +44,10 @@ static bool is_in_manual(struct byte_range value) {
     for (const struct builtin *page = manual_pages; page->name != NULL; page++) {
         const char *end = page->contents + page->length;
         for (const char *at = page->contents;
-             (at = memmem(at, (size_t)(end - at), value.begin, length_of(value))) != NULL; at++) {
+             (at = memmem(at, (size_t)(end - at), value.begin, range_length(value))) != NULL;
+             at++) {
             if ((at == page->contents || !isalnum((unsigned char)at[-1])) &&
-                !isalnum((unsigned char)at[length_of(value)]))
+                !isalnum((unsigned char)at[range_length(value)]))
                 return true;
         }
     }
@@ -59,62 +56,41 @@ static bool is_in_manual(struct byte_range value) {
 }
 
 static enum redact_scope scope_of(struct byte_range value) {
-    const size_t length = length_of(value);
+    const size_t length = range_length(value);
     size_t letters = 0, digits = 0;
     for (const char *at = value.begin; at < value.end; at++) {
         letters += isalpha((unsigned char)*at) != 0;
         digits += isdigit((unsigned char)*at) != 0;
     }
 
-    if (length <= TINY_BYTES || (length <= PHRASE_BYTES && is_in_manual(value)))
+    int64_t us;
+    if (length <= TINY_BYTES || text_parse_duration(value.begin, length, &us) ||
+        (length <= PHRASE_BYTES && is_in_manual(value)))
         return REDACT_AS_PASSWORD;
     return length <= WORD_BYTES && (letters == length || digits == length) ? REDACT_AS_WORD
                                                                            : REDACT_ANYWHERE;
 }
 
-static bool add_copy(struct byte_range value, enum redact_scope scope) {
-    if (length_of(value) > sizeof pool - pool_bytes)
+static bool add_copy(struct byte_range value) {
+    if (range_length(value) > sizeof pool - pool_bytes)
         return false;
 
-    const char *copy = memcpy(pool + pool_bytes, value.begin, length_of(value));
-    pool_bytes += length_of(value);
-    return redact_add_value((struct byte_range){ copy, pool + pool_bytes }, scope);
-}
-
-/* Adds `value` as it is, and as it stands in a URL, a JSON string, and the quotes of a shell. */
-static bool add_encodings(struct byte_range value) {
-    struct text encoded[] = { text_local(3 * ENCODED_BYTES + 1), text_local(2 * ENCODED_BYTES + 1),
-                              text_local(4 * ENCODED_BYTES + 1) };
-    struct text *in_url = &encoded[0], *in_json = &encoded[1], *in_shell = &encoded[2];
-    for (const char *at = value.begin; at < value.end && length_of(value) <= ENCODED_BYTES; at++) {
-        if (isalnum((unsigned char)*at) || strchr("-._~", *at) != NULL)
-            text_append_char(in_url, *at);
-        else
-            text_appendf(in_url, "%%%02X", (unsigned)(unsigned char)*at);
-
-        text_append(in_json, *at == '"' || *at == '\\' ? "\\" : "");
-        text_append_char(in_json, *at);
-        text_append(in_shell, *at == '\'' ? "'\\'" : "");
-        text_append_char(in_shell, *at);
-    }
-
-    const enum redact_scope scope = scope_of(value);
-    bool fits = add_copy(value, scope);
-    for (const struct text *text = encoded; text <= in_shell; text++)
-        fits &= text->length <= length_of(value) || add_copy(range_of(text->data), scope);
-    return fits;
+    const char *copy = memcpy(pool + pool_bytes, value.begin, range_length(value));
+    pool_bytes += range_length(value);
+    return redact_add_value((struct byte_range){ copy, pool + pool_bytes }, scope_of(value));
 }
 
 static bool add_to_list(struct byte_range line) {
     for (const char *at = list; *at != '\0'; at += strcspn(at, "\n") + 1) {
-        if (strcspn(at, "\n") == length_of(line) && memcmp(at, line.begin, length_of(line)) == 0)
+        if (strcspn(at, "\n") == range_length(line) &&
+            memcmp(at, line.begin, range_length(line)) == 0)
             return true;
     }
 
     const size_t used = strlen(list);
-    return text_format_exact(list + used, sizeof list - used, "%.*s\n", (int)length_of(line),
+    return text_format_exact(list + used, sizeof list - used, "%.*s\n", (int)range_length(line),
                              line.begin) &&
-           add_encodings(line);
+           add_copy(line);
 }
 
 /* Programs' output is searched line by line, so each line of a key is a value. */
@@ -126,7 +102,7 @@ static bool add_lines(struct byte_range value, bool is_inherited) {
         for (line.end = line.begin + length; line.begin < line.end && *line.begin == ' ';)
             line.begin++;
         if (line.begin < line.end)
-            fits &= is_inherited ? add_encodings(line) : add_to_list(line);
+            fits &= is_inherited ? add_copy(line) : add_to_list(line);
     }
 
     return fits;
@@ -146,8 +122,8 @@ const char *known_secrets_list(void) {
 static bool add_unless_path(struct byte_range value, bool is_inherited) {
     char path[PATH_MAX];
     const bool is_path =
-        memchr(value.begin, '/', length_of(value)) != NULL &&
-        text_format_exact(path, sizeof path, "%.*s", (int)length_of(value), value.begin) &&
+        memchr(value.begin, '/', range_length(value)) != NULL &&
+        text_format_exact(path, sizeof path, "%.*s", (int)range_length(value), value.begin) &&
         access(path, F_OK) == 0;
     return is_path || add_lines(value, is_inherited);
 }
@@ -163,7 +139,7 @@ static bool add_unescaped(struct byte_range value, bool is_inherited) {
         at += is_escape ? 2 : 0;
     }
 
-    return plain.truncated || plain.length == length_of(value) ||
+    return plain.truncated || plain.length == range_length(value) ||
            add_lines(range_of(plain.data), is_inherited);
 }
 
@@ -183,16 +159,19 @@ static bool add_forms(const char *string, bool is_inherited) {
     return fits;
 }
 
+static bool ends_with(struct byte_range name, const char *suffix) {
+    return range_length(name) >= strlen(suffix) &&
+           text_find(name.end - strlen(suffix), strlen(suffix), suffix) == 0;
+}
+
 /* Returns true if a variable is a secret by its name. */
 static bool is_secret_variable(struct byte_range name, struct byte_range value) {
     const bool is_number = value.begin + strspn(value.begin, "0123456789") >= value.end;
-    const bool is_token = length_of(name) >= strlen("TOKEN") &&
-                          text_find(name.end - strlen("TOKEN"), strlen("TOKEN"), "token") == 0;
     if (secret_forms_ends_in_name(name))
-        return !(is_token && is_number);
+        return !(is_number && ends_with(name, "token"));
 
     /* STRIPE_KEY and DB_PASSWORD_2, but not LOCK_KEY=jobs or TOKEN_TTL=500ms */
-    bool hints = length_of(name) > strlen("_KEY") && text_starts_with(name.end - 4, "_KEY");
+    bool hints = ends_with(name, "_KEY") || ends_with(name, "_PW") || ends_with(name, "_PAT");
     for (const char *at = name.begin; at < name.end; at++)
         hints |= !isalpha((unsigned char)*at) &&
                  secret_forms_ends_in_name((struct byte_range){ name.begin, at });
@@ -200,7 +179,7 @@ static bool is_secret_variable(struct byte_range name, struct byte_range value) 
     const bool is_plain =
         isdigit((unsigned char)*value.begin) ||
         value.begin + strspn(value.begin, "abcdefghijklmnopqrstuvwxyz:._-") >= value.end;
-    return hints && length_of(value) >= (is_plain ? PLAIN_KEY_BYTES_MIN : KEY_BYTES_MIN);
+    return hints && range_length(value) >= (is_plain ? PLAIN_KEY_BYTES_MIN : KEY_BYTES_MIN);
 }
 
 /* `word` is part of a string, and may be NAME=VALUE. */
@@ -210,6 +189,9 @@ static bool add_variable(struct byte_range word, bool is_inherited) {
         return true;
 
     const struct byte_range value = { name.end + 1, word.end };
+    const char *colon = memchr(value.begin, ':', range_length(value));
+    if (colon != NULL && ends_with(name, "_USER")) /* etcdctl takes USER:PASSWORD */
+        return add_lines((struct byte_range){ colon + 1, value.end }, is_inherited);
     return !is_secret_variable(name, value) || add_unless_path(value, is_inherited);
 }
 

@@ -7,6 +7,7 @@
 
 #include "core/base/error.h"
 #include "core/base/reader.h"
+#include "core/base/redact.h"
 #include "core/base/text.h"
 #include "core/election/elect.h"
 #include "core/election/quorum.h"
@@ -260,6 +261,10 @@ static void fill_header(const struct run_draft *draft, const struct subject *sub
     text_copy(out->tool_version, sizeof out->tool_version, program_version);
     if (draft->scenario != NULL)
         text_copy(out->scenario, sizeof out->scenario, draft->scenario->settings.name);
+
+    redact_allow(out->programs.names);
+    for (uint8_t i = 0; i < all->nodes; i++)
+        redact_allow(header_node_name(out, i).data);
 
     for (uint8_t i = 0; i < all->nodes; i++)
         out->ring[i] = all->ring.count > 0 ? all->ring.node[i] : i;

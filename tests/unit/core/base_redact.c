@@ -132,6 +132,28 @@ TEST(variables_and_arguments_are_known_by_their_names) {
            "p@ss1 p%40ss1 k3y k3y pw11 k3y%20k3y => ***** ******* ******* **** *********\n");
 }
 
+TEST(a_known_value_is_found_however_its_punctuation_is_escaped) {
+    assert_true(known_secrets_add("Wä 'w\"/&w1"));
+    FOR_EACH (spelling, "W%C3%A4+%27w%22/%26w1", "W\\u00e4 'w\\\"\\/\\u0026w1", "Wä \\'w\"/&w1",
+              "Wä &#39;w&quot;/&amp;w1", "Wä '\\''w\"/&w1", "W\\xc3\\xa4\\ 'w\"/&w1") {
+        char line[64];
+        text_copy(line, sizeof line, spelling);
+        redact_in_place(line, strlen(line));
+        assert_int_equal(strspn(line, "*"), strlen(spelling));
+    }
+
+    SCRIPT(hidden, "Wä 'w`/&w2 Wax'w`/&w1 => unchanged\n");
+}
+
+TEST(markup_and_private_keys_keep_their_frame) {
+    char text[] = "<password>abc</password> ACL SETUSER u on >abc ~*\n\033[1mBearer \033[0mabc\n"
+                  "-----BEGIN PRIVATE KEY-----\nMIIE\nab==\n-----END PRIVATE KEY-----\nnext";
+    redact_in_place(text, strlen(text));
+    assert_string_equal(
+        text, "<password>***</password> ACL SETUSER u on >*** ~*\n\033[1mBearer \033[0m***\n"
+              "-----BEGIN PRIVATE KEY-----\n****\n****\n-----END PRIVATE KEY-----\nnext");
+}
+
 TEST(any_text_is_read_within_its_bounds_and_keeps_its_lines) {
     static const char *const parts[] = { "password", "AUTH", "token", "Bearer", "=",     ":",
                                          " ",        "\"",   "'",     "\\",     "u00",   "://",
