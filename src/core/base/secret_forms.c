@@ -13,6 +13,8 @@
 
 static constexpr struct byte_range NO_SECRET = {};
 
+enum { TO_LOWER = 'a' - 'A' }; /* the bit that makes a letter lower case */
+
 /* These ignore the locale. */
 static bool is_upper(char c) {
     return c >= 'A' && c <= 'Z';
@@ -72,9 +74,10 @@ enum name_kind {
 static const struct {
     const char *word;
     size_t length;
+    char last;
     enum name_kind kind;
 } names[] = {
-#define X(word, kind) { word, sizeof(word) - 1, NAME_##kind },
+#define X(word, kind) { word, sizeof(word) - 1, (word)[sizeof(word) - 2], NAME_##kind },
 #include "core/base/secret_names.inc"
 #undef X
 };
@@ -91,9 +94,9 @@ static bool ends_in_word(struct byte_range text, const char *word, size_t length
 }
 
 static enum name_kind kind_at_end(struct byte_range text) {
-    for (size_t i = 0; text.end > text.begin && is_letter(text.end[-1]) && i < COUNT_OF(names);
-         i++) {
-        if (ends_in_word(text, names[i].word, names[i].length))
+    const char last = text.end > text.begin ? (char)(text.end[-1] | TO_LOWER) : '\0';
+    for (size_t i = 0; is_lower(last) && i < COUNT_OF(names); i++) {
+        if (names[i].last == last && ends_in_word(text, names[i].word, names[i].length))
             return names[i].kind;
     }
 
@@ -406,7 +409,11 @@ static bool consume_scheme_end(struct byte_range *rest) {
 
 /* Returns the password of the URL, if any, whose "://" begins `rest`. */
 static struct byte_range find_in_url(struct byte_range rest) {
-    if (!consume_scheme_end(&rest))
+    /* Logs are full of URLs, and few have a login. */
+    constexpr size_t LOGIN_BYTES_MAX = 2048;
+    const size_t bytes =
+        range_length(rest) < LOGIN_BYTES_MAX ? range_length(rest) : LOGIN_BYTES_MAX;
+    if (memchr(rest.begin, '@', bytes) == NULL || !consume_scheme_end(&rest))
         return NO_SECRET;
 
     /* Without a password, the user may be an access token. */
@@ -487,7 +494,7 @@ static struct byte_range find_in_client_option(struct byte_range text, const cha
 
 /* ---- searching ---- */
 
-typedef char byte_vector __attribute__((vector_size(16)));
+typedef unsigned char byte_vector __attribute__((vector_size(16)));
 enum { STEP = sizeof(byte_vector), LETTERS = 3 };
 
 static byte_vector vector_at(const char *at) {
@@ -496,24 +503,27 @@ static byte_vector vector_at(const char *at) {
     return bytes;
 }
 
+/* A hash of three letters, or of vectors of them. */
+#define HASH(a, b, c) ((a) + 2 * (b) + 32 * (c))
+
 /* Marks each of the STEP bytes from `at` where a form may begin, or the last LETTERS of a name.
  * Reads LETTERS more.  All text is searched, and this passes over nearly all of it. */
 static byte_vector mark_candidates(const char *at) {
-    enum { LOWER = 'a' - 'A' };
     const byte_vector first = vector_at(at), second = vector_at(at + 1);
-    const byte_vector a = first | LOWER, b = second | LOWER, c = vector_at(at + 2) | LOWER,
-                      next = vector_at(at + 3) | LOWER;
-    byte_vector fits = (a == ' ') & (b == 'b') & (c == 'y'); /* IDENTIFIED BY */
+    const byte_vector c = vector_at(at + 2) | TO_LOWER, next = vector_at(at + 3) | TO_LOWER;
+    const byte_vector hash = HASH(first | TO_LOWER, second | TO_LOWER, c);
+    auto fits = hash == (unsigned char)HASH(' ', 'b', 'y'); /* IDENTIFIED BY */
 #define X(word, kind)                                                                              \
     if (NAME_##kind != NAME_PUBLIC)                                                                \
-        fits |= (a == (word)[sizeof(word) - 4]) & (b == (word)[sizeof(word) - 3]) &                \
-                (c == (word)[sizeof(word) - 2]);
+        fits |= hash == (unsigned char)HASH((word)[sizeof(word) - 4], (word)[sizeof(word) - 3],    \
+                                            (word)[sizeof(word) - 2]);
 #include "core/base/secret_names.inc"
 #undef X
-    return (fits & ((next < 'a') | (next > 'z'))) | ((first == '@') & (second == 't')) |
-           ((first == ':') & ((second == '/') | (second == '\\'))) |
-           (((first == ' ') | (first == '\'') | (first == '"')) &
-            ((second == '-') | (second == '>')));
+    auto const ends_word = (c - 'a' < 26) & (next - 'a' >= 26);
+    auto const is_option = ((first == ' ') | (first == '\'') | (first == '"')) &
+                           ((second == '-') | (second == '>')) & (c != ' ');
+    return (byte_vector)((fits & ends_word) | is_option | ((first == '@') & (second == 't')) |
+                         ((first == ':') & ((second == '/') | (second == '\\'))));
 }
 
 static struct byte_range find_at(struct byte_range text, const char *at) {
@@ -521,22 +531,29 @@ static struct byte_range find_at(struct byte_range text, const char *at) {
         return find_in_url((struct byte_range){ at, text.end });
     if (*at == '@')
         return find_in_data_source(text, at);
-    if (at[1] == '-' || at[1] == '>')
+    if ((*at == ' ' || *at == '\'' || *at == '"') && !is_letter(at[1]))
         return find_in_client_option(text, at);
     return find_after_name(text, at + LETTERS);
 }
 
 struct byte_range secret_forms_find(struct byte_range text, const char *from) {
     for (size_t done = 0, length = (size_t)(text.end - from); done < length; done += STEP) {
-        char padded[STEP + LETTERS] = {};
+        char padded[STEP + LETTERS];
         const char *at = from + done;
-        const byte_vector marks = mark_candidates(
-            length - done >= sizeof padded ? at : memcpy(padded, at, length - done));
+        const byte_vector marks =
+            mark_candidates(length - done >= sizeof padded
+                                ? at
+                                : memcpy(memset(padded, 0, sizeof padded), at, length - done));
 
         uint64_t halves[2];
         memcpy(halves, &marks, sizeof halves);
-        for (int i = 0; (halves[0] | halves[1]) != 0 && i < STEP; i++) {
-            const struct byte_range found = marks[i] != 0 ? find_at(text, at + i) : NO_SECRET;
+        if ((halves[0] | halves[1]) == 0)
+            continue;
+
+        const char *first = (const char *)halves, *end = first + STEP;
+        for (const char *mark = first; (mark = memchr(mark, 0xff, (size_t)(end - mark))) != NULL;
+             mark++) {
+            const struct byte_range found = find_at(text, at + (mark - first));
             if (found.begin != NULL && !is_placeholder(found))
                 return found;
         }
