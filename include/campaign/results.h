@@ -98,6 +98,7 @@ struct results {
     enum campaign_ending ending;
     uint64_t runs_executed, runs_remaining; /* includes runs without an entry */
     const char *missing_shards; /* shards that are missing or incomplete after merging: "2/8 5/8" */
+    const char *unread;         /* lines; each names saved results that could not be read */
 
     struct entry **entries;
     size_t count;

@@ -76,6 +76,11 @@ static void print_document(struct reporter *self, struct document *document) {
 
 void reporter_print_header(struct reporter *self) {
     struct document document = {};
+    struct text line = text_local(RUN_LINE_BYTES + PATH_MAX);
+    const char *unread = self->request.format == RESULTS_TEXT ? self->results.unread : "";
+    while (results_next_line(&unread, &line))
+        document_add(&document, BLOCK_RESULT, "%s\t%s", verdict_label(EXIT_INCONCLUSIVE),
+                     line.data);
     if (self->request.format == RESULTS_TEXT && self->results.kind->describe_header != NULL)
         self->results.kind->describe_header(&self->results, &document);
     print_document(self, &document);

@@ -33,6 +33,7 @@ void results_init(struct results *self, const struct results_kind *kind) {
     *self = (struct results){ .kind = kind, .version = program_version, .shard = { 1, 1 } };
     self->subject = self->command = self->inputs_json = self->missing_shards = self->reason = "";
     self->setup = self->altered_settings = self->notes = self->saved_dirs = self->show_command = "";
+    self->unread = "";
 
     for (int i = 0; i < PROPERTY_COUNT; i++)
         self->unchecked_reasons[i] = "";
@@ -218,6 +219,7 @@ void results_merge(struct results *self, struct results *shard) {
     results_add_lines(self, &self->setup, shard->setup);
     results_add_lines(self, &self->altered_settings, shard->altered_settings);
     results_add_lines(self, &self->notes, shard->notes);
+    results_add_lines(self, &self->unread, shard->unread);
     results_add_lines(self, &self->saved_dirs, shard->saved_dirs);
     if (self->show_command[0] == '\0')
         self->show_command = shard->show_command;
@@ -255,7 +257,8 @@ bool results_is_worst_so_far(const struct results *self, const struct entry *ent
 }
 
 bool results_are_complete(const struct results *self) {
-    return self->ending == ENDING_COMPLETE && self->missing_shards[0] == '\0';
+    return self->ending == ENDING_COMPLETE && self->missing_shards[0] == '\0' &&
+           self->unread[0] == '\0';
 }
 
 int results_worst_exit(const struct results *self) {
@@ -298,6 +301,8 @@ static void describe_incomplete(const struct results *self, struct text *out) {
 
     if (self->missing_shards[0] != '\0')
         text_appendf(out, "missing or incomplete shards: %s; ", self->missing_shards);
+    else if (self->unread[0] != '\0')
+        text_appendf(out, "%.*s; ", (int)strcspn(self->unread, "\n"), self->unread);
     else if (self->runs_remaining > 0)
         text_appendf(out, "%s, with %s run%s remaining; ", endings[self->ending],
                      short_count(self->runs_remaining).data, plural(self->runs_remaining));

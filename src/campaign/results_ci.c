@@ -154,9 +154,22 @@ static void put_case(FILE *out, const struct entry *entry) {
     fputs("  </testcase>\n", out);
 }
 
+/* Of a suite's elements, only its properties may precede the test cases. */
+static void put_unread(FILE *out, const char *lines) {
+    if (*lines == '\0')
+        return;
+
+    struct text line = text_local(LINE_BYTES);
+    fputs("  <properties>\n", out);
+    while (results_next_line(&lines, &line))
+        put_xml(out, "    <property name=\"unread\" value=\"", line.data, "\"/>\n");
+    fputs("  </properties>\n", out);
+}
+
 void results_write_junit(const struct results *results, FILE *out) {
     fputs("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n", out);
     begin_suite(out, results);
+    put_unread(out, results->unread);
     for (size_t i = 0; i < results->count; i++)
         put_case(out, results->entries[i]);
 
@@ -258,6 +271,7 @@ void results_write_tap(const struct results *results, FILE *out) {
     const uint64_t count = results->count + needs_conclusion(results);
 
     print(out, "TAP version 13\n1..%" PRIu64 "\n", count);
+    put_comments(out, "unread: ", results->unread);
     if (results->subject[0] != '\0')
         print(out, "# under test: %s\n", results->subject);
     for (size_t i = 0; i < results->count; i++)

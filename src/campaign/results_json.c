@@ -76,6 +76,7 @@ static const struct saved_field head_fields[] = {
     { "executed", SAVED_COUNT, ALWAYS(results, runs_executed) },
     { "remaining", SAVED_COUNT, IF_SET(results, runs_remaining) },
     { "missing", SAVED_STRING, IF_SET(results, missing_shards) },
+    { "unread", SAVED_LINES, IF_SET(results, unread) },
     { "setup", SAVED_LINES, IF_SET(results, setup) },
     { "altered_settings", SAVED_LINES, IF_SET(results, altered_settings) },
     { "notes", SAVED_LINES, IF_SET(results, notes) },

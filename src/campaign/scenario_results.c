@@ -31,7 +31,7 @@ static const char *heading_of(const struct results *results) {
 
 static bool is_single(const struct results *results) {
     return results->count == 1 && results->runs_remaining == 0 &&
-           results->missing_shards[0] == '\0' && !is_series(results);
+           results->missing_shards[0] == '\0' && results->unread[0] == '\0' && !is_series(results);
 }
 
 /* ---- counts ---- */
