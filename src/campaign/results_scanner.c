@@ -2,14 +2,12 @@
 #include "campaign/results_scanner.h"
 
 #include <ctype.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "core/base/json.h"
 #include "core/base/text.h"
 #include "runtime/io/file_type.h"
-#include "runtime/io/print.h"
 
 static bool is_space(char c) {
     return isspace((unsigned char)c) != 0;
@@ -66,6 +64,11 @@ enum err results_scanner_error(const struct results_scanner *self, const char *m
     return error_at(self, self->object.data, message, info);
 }
 
+static void add_unread(struct results_scanner *self, const struct err_info *info) {
+    buffer_add(self->unread, info->text, strlen(info->text));
+    buffer_add(self->unread, "\n", 1);
+}
+
 /* Describes the first invalid byte, which is at `place`. */
 static void append_cause(const char *text, const char *place, const char *end, struct text *out) {
     const char *before = place;
@@ -112,7 +115,8 @@ static enum err end_object(struct results_scanner *self, const char **object,
     if (length > 0 && json_validate(text, length, &error_offset)) {
         remove_blanks(&self->object);
         *object = json_find(text, RESULTS_KEY) != NULL ? text : NULL;
-    } else if (length > 0 && memmem(text, length, key, strlen(key)) != NULL) {
+    } else if (length > 0 && (memmem(text, length, key, strlen(key)) != NULL ||
+                              strncmp(text, RESULTS_BEGIN, length) == 0)) {
         const char *place = text + error_offset, *end = text + length;
         if (!is_truncated(text, place, end)) {
             struct text message = text_local(200);
@@ -122,8 +126,7 @@ static enum err end_object(struct results_scanner *self, const char **object,
         }
 
         (void)error_at(self, place, "the results are truncated", info);
-        print(stderr, "ringleader: %s\n", info->text);
-        self->has_truncated = true;
+        add_unread(self, info);
     }
 
     self->object.end = 0;
@@ -151,6 +154,21 @@ static const char *find_object(const char *at, const char *end) {
     return begins_with(at, end, "{") || begins_with(at, end, "\"" RESULTS_KEY "\"") ? at : NULL;
 }
 
+/* Notes if [line, end), which is outside of all objects, is more than other output. */
+static void check_skipped(struct results_scanner *self, const char *line, const char *end,
+                          struct err_info *info) {
+    const bool is_first_nul = !self->has_nul && memchr(line, '\0', (size_t)(end - line)) != NULL;
+    if (!is_first_nul && find_results(line, end) == NULL)
+        return;
+
+    self->has_nul |= is_first_nul;
+    (void)lines_error(self->file, 1,
+                      is_first_nul ? "the text is damaged, or not UTF-8"
+                                   : "the results are truncated, or lack their line break",
+                      info);
+    add_unread(self, info);
+}
+
 static enum err add_line(struct results_scanner *self, const char *line, const char *end,
                          const char **object, struct err_info *info) {
     const char *start = find_results(line, end);
@@ -161,6 +179,7 @@ static enum err add_line(struct results_scanner *self, const char *line, const c
 
     if (self->object.end == 0) {
         start = start != NULL ? start : find_object(line, end);
+        check_skipped(self, line, start != NULL ? start : end, info);
         if (start == NULL)
             return ERR_NONE;
 

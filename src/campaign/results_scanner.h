@@ -9,10 +9,11 @@
 #include "runtime/io/lines.h"
 #include "runtime/threads/buffer.h"
 
-/* Zero-initialize, except for `file`. */
+/* Zero-initialize, except for `file` and `unread`. */
 struct results_scanner {
-    struct lines *file; /* borrowed */
-    bool has_truncated; /* truncated results were skipped, with a message */
+    struct lines *file;    /* borrowed */
+    struct buffer *unread; /* borrowed; gets a line for each place where results may be lost */
+    bool has_nul;
 
     struct buffer object; /* the text of the current object so far */
     int64_t depth;        /* its brackets that are still open */
@@ -21,8 +22,8 @@ struct results_scanner {
 };
 
 /* Sets *object to the next results, without blanks, or to NULL at the end of the file.  They are
- * valid until the next call.  Truncated results, as a killed shard leaves them, are skipped with a
- * message on stderr.  Returns the errors of lines_next(), or ERR_TRACE for a syntax error. */
+ * valid until the next call.  Truncated results, as a killed shard leaves them, are noted in
+ * `unread`.  Returns the errors of lines_next(), or ERR_TRACE for a syntax error. */
 enum err results_scanner_next(struct results_scanner *self, const char **object,
                               struct err_info *info);
 

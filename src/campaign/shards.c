@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "campaign/results.h"
 #include "campaign/results_json.h"
@@ -91,8 +92,12 @@ static bool is_compared(const struct shards *self, const struct saved_shard *sha
            shard->results.shard.count == 1;
 }
 
-bool shards_are_pair(const struct shards *self) {
+static bool has_pair(const struct shards *self) {
     return is_compared(self, self->first) && self->first->next != NULL;
+}
+
+bool shards_are_pair(const struct shards *self) {
+    return has_pair(self) && self->unread.end == 0;
 }
 
 /* Checks that `shard` can be compared with the results that have been read. */
@@ -114,7 +119,7 @@ static enum err check_pair(const struct shards *self, const struct saved_shard *
                             "json > FILE",
                             name, text_excerpt(whole->path, 100), other->results.shard.index,
                             other->results.shard.count, text_excerpt(other->path, 100));
-    if (shards_are_pair(self))
+    if (has_pair(self))
         return err_describe(info, ERR_USAGE,
                             "this is a third %s; two are compared at a time, and only the parts of "
                             "a --shard are merged",
@@ -143,7 +148,8 @@ static enum err read_shard(struct shards *self, const char *object, const char *
 }
 
 enum err shards_read(struct shards *self, struct lines *file, struct err_info *info) {
-    struct results_scanner scanner = { .file = file };
+    struct results_scanner scanner = { .file = file, .unread = &self->unread };
+    const size_t unread_bytes = self->unread.end;
     const char *object;
     bool has_any = false;
     enum err err;
@@ -159,10 +165,9 @@ enum err shards_read(struct shards *self, struct lines *file, struct err_info *i
     }
 
     results_scanner_free(&scanner);
-    if (err == ERR_NONE && !has_any) {
-        if (!scanner.has_truncated)
-            print(stderr, "ringleader: %s has no complete line of results\n", file->path);
-        self->empty_path = file->path;
+    if (err == ERR_NONE && !has_any && self->unread.end == unread_bytes) {
+        const char *line = text_temp("%s has no results\n", text_excerpt(file->path, 300));
+        buffer_add(&self->unread, line, strlen(line));
     }
     return err;
 }
@@ -199,11 +204,15 @@ static void list_missing(const struct saved_shard *shard, struct text *out) {
 }
 
 enum err shards_merge(struct shards *self, struct results *out, struct err_info *info) {
+    buffer_add(&self->unread, "", 1);
+    const char *unread = self->unread.data;
+    const int first_bytes = (int)strcspn(unread, "\n");
     if (self->first == NULL)
-        return err_describe(info, ERR_TRUNCATED, "there are no results to merge");
-    if (is_compared(self, self->first) && self->empty_path != NULL)
-        return err_describe(info, ERR_TRACE, "there is nothing in %s to compare with the %s in %s",
-                            text_excerpt(self->empty_path, 100), self->compared_kind->name,
+        return err_describe(info, ERR_TRUNCATED, "%.*s; there is nothing to merge", first_bytes,
+                            unread);
+    if (is_compared(self, self->first) && first_bytes > 0)
+        return err_describe(info, ERR_TRACE, "%.*s, so the %s in %s is not compared", first_bytes,
+                            unread, self->compared_kind->name,
                             text_excerpt(self->first->path, 100));
 
     const struct results *first = &self->first->results;
@@ -211,6 +220,7 @@ enum err shards_merge(struct shards *self, struct results *out, struct err_info 
     list_missing(self->first, &missing);
 
     results_init(out, first->kind);
+    results_add_lines(out, &out->unread, unread);
     out->version = first->version;
     out->command = first->command;
     out->subject = first->subject;
@@ -233,6 +243,8 @@ enum err shards_merge(struct shards *self, struct results *out, struct err_info 
 }
 
 void shards_free(struct shards *self) {
+    free(self->unread.data);
+    self->unread = (struct buffer){};
     while (self->first != NULL) {
         struct saved_shard *next = self->first->next;
         free_shard(self->first);

@@ -63,12 +63,13 @@ static void add_trace(struct explain_input *self, const char *path) {
 }
 
 /* Also adds a file that cannot be read, so that its error is reported. */
-static void add_if_trace(struct explain_input *self, const char *dir, const char *name) {
+static void add_if_type(struct explain_input *self, const char *dir, const char *name,
+                        enum file_type type) {
     char *path;
     if (asprintf(&path, "%s%s%s", dir, dir[strlen(dir) - 1] == '/' ? "" : "/", name) < 0)
         out_of_memory();
 
-    if (file_type_detect(path) == FILE_TYPE_TRACE || access(path, R_OK) != 0)
+    if (access(path, R_OK) == 0 ? file_type_detect(path) == type : type == FILE_TYPE_TRACE)
         add_trace(self, path);
     free(path);
 }
@@ -87,9 +88,16 @@ static void add_saved_traces(struct explain_input *self, const char *dir) {
     for (int i = 0; i < count; i++)
         has_logs |= has_extension(files[i]->d_name, ".log");
 
+    const size_t bytes = buffer_bytes(&self->trace_paths);
+    for (int i = 0; !has_logs && i < count; i++) {
+        if (has_extension(files[i]->d_name, ".jsonl"))
+            add_if_type(self, dir, files[i]->d_name, FILE_TYPE_TRACE);
+    }
+
+    /* Beside traces, an empty file is a lost one. */
     for (int i = 0; i < count; i++) {
-        if (!has_logs && has_extension(files[i]->d_name, ".jsonl"))
-            add_if_trace(self, dir, files[i]->d_name);
+        if (buffer_bytes(&self->trace_paths) > bytes && has_extension(files[i]->d_name, ".jsonl"))
+            add_if_type(self, dir, files[i]->d_name, FILE_TYPE_EMPTY);
         free(files[i]);
     }
 
