@@ -35,7 +35,7 @@ static_assert(ARCHIVE_VERSION_NUMBER / 1000000 == 3, "another major version has 
 /* clang-format off */
 #define LIBARCHIVE_FUNCTIONS(X) \
     X(read_new) X(read_free) X(read_open) X(read_set_seek_callback) X(read_next_header) \
-    X(read_data_block) X(filter_count) X(error_string) \
+    X(read_data_block) X(filter_count) X(filter_bytes) X(error_string) \
     X(read_support_filter_bzip2) X(read_support_filter_xz) X(read_support_filter_zstd) \
     X(read_support_format_empty) X(read_support_format_raw) X(read_support_format_tar) \
     X(read_support_format_zip) \
@@ -96,6 +96,7 @@ struct stream {
     bool has_ended;       /* it produces no more */
     bool is_drained;      /* stream_read() has reported the end */
     size_t final_nuls;    /* at the end of what was read, counted up to a block of tar */
+    int64_t supplied_bytes, data_bytes; /* given to libarchive; the latter without final NULs */
     struct stream_failure failure;
 
     struct stream *from; /* NULL for a descriptor */
@@ -299,7 +300,14 @@ static bool end_call(struct stream *self, int result) {
 /* ---- what libarchive reads ------------------------------------------------------------------- */
 
 static la_ssize_t supply(struct archive *, void *from, const void **out) {
-    const struct slice bytes = stream_read(from);
+    struct stream *self = from;
+    const struct slice bytes = stream_read(self);
+    size_t length = bytes.length;
+    while (length > 0 && bytes.data[length - 1] == '\0')
+        length--;
+    if (length > 0)
+        self->data_bytes = self->supplied_bytes + (int64_t)length;
+    self->supplied_bytes += (int64_t)bytes.length;
     *out = bytes.data;
     return (la_ssize_t)bytes.length;
 }
@@ -315,6 +323,21 @@ static la_int64_t seek(struct archive *, void *stream, la_int64_t offset, int wh
     return position < 0 ? ARCHIVE_FATAL : position;
 }
 
+/* A decoder may end without an error at bytes that begin no further stream.  Only zeros are
+ * padding. */
+static void check_rest(struct stream *self) {
+    struct stream *from = self->from;
+    if (from->format->kind != STREAM_COMPRESSED || self->failure.kind != 0)
+        return;
+
+    const int64_t decoded_bytes = libarchive.filter_bytes(self->archive, -1);
+    for (const void *rest; from->data_bytes <= decoded_bytes && supply(NULL, from, &rest) > 0;)
+        continue;
+    if (from->data_bytes > decoded_bytes)
+        (void)fail(self, STREAM_DAMAGED,
+                   text_temp("other data follows the %s data", from->format->name));
+}
+
 /* Skips the holes of a sparse file, which may be of any size. */
 static struct slice read_archive(struct stream *self) {
     const void *data = NULL;
@@ -322,8 +345,10 @@ static struct slice read_archive(struct stream *self) {
     la_int64_t offset;
     while (length == 0) {
         begin_call(self);
-        if (!end_call(self, libarchive.read_data_block(self->archive, &data, &length, &offset)))
+        if (!end_call(self, libarchive.read_data_block(self->archive, &data, &length, &offset))) {
+            check_rest(self);
             return (struct slice){};
+        }
     }
 
     return (struct slice){ data, length };
@@ -369,8 +394,8 @@ static void open_archive(struct stream *self, const struct format *format) {
         (void)fail(self, STREAM_NESTED, "");
     else if (format->kind == STREAM_COMPRESSED && libarchive.filter_count(archive) < 2)
         (void)fail(self, STREAM_DAMAGED, text_temp("invalid %s header", format->name));
-    else if (format->kind == STREAM_COMPRESSED)
-        (void)next_entry(self);
+    else if (format->kind == STREAM_COMPRESSED && next_entry(self) == NULL)
+        check_rest(self);
 }
 
 struct stream *stream_unpack(struct stream *from) {
