@@ -101,6 +101,13 @@ static void handle_claim(struct leader_tracker *self, struct log_entry *entry) {
 static void handle_step_down(struct leader_tracker *self, struct log_entry *entry) {
     struct node_history *node = &self->nodes[entry->node];
     struct leadership *leadership = node->leadership;
+    /* Another server ends only its own leadership.  Scripts share a syslog tag, but not an id. */
+    if (leadership_is_ongoing(leadership) && *entry->fact->process.program == '\0' &&
+        processes_differ(leadership->last, entry)) {
+        leadership->superseded_by = entry;
+        leadership = begin_leadership(self, entry);
+    }
+
     if (leadership == NULL && node->restart == NULL)
         leadership = begin_leadership(self, entry);
     if (leadership == NULL || leadership->is_ended)

@@ -63,6 +63,10 @@ static bool continue_holder(struct role_holder *holder, const struct log_entry *
 
 /* Returns false if the line shows that several processes ran at once. */
 static bool add_entry(struct role_holders *self, const struct log_entry *entry) {
+    /* A helper logs the start, and in a container the server then has its old id again. */
+    if (entry->fact->process.has_helpers && entry_has_meaning(entry, MEANS(START)))
+        self->count = 0;
+
     bool is_known = false;
     for (struct role_holder *holder = self->all; holder < self->all + self->count; holder++) {
         if (!is_same_program(holder->last, entry))
@@ -94,6 +98,8 @@ void processes_mark_mixed(struct analysis *analysis) {
         if (entry->log != log)
             holders.count = 0;
         log = entry->log;
+        if (entry->node != LOG_NODE_NONE && log->is_mixed)
+            analysis->nodes[entry->node].is_mixed = true;
 
         if (entry->node != LOG_NODE_NONE && entry->fact->process.id != 0 &&
             !entry_is_from_sentinel(entry) &&

@@ -55,6 +55,7 @@ struct log_process {
     const char *program; /* syslog's tag, interned; "" if the program wrote its id itself */
     uint32_t id;         /* 0 if unknown */
     char role;           /* the letter after the id in a log of Redis, or NUL */
+    bool has_helpers;    /* other processes of the same server write to the log, too */
 };
 
 /* A line that matches a rule. */
@@ -108,6 +109,7 @@ struct log {
     const char *label;    /* see label.h; "" unless `source` is made from it */
     uint32_t file;        /* index of the file; rotated files are numbered oldest first */
     bool follows_gap;     /* the preceding file of a rotated log is missing */
+    bool is_mixed;        /* a leader wrote on after another server had stated its role */
     uint64_t timed_lines; /* lines with a timestamp */
     bool has_time;        /* some line has a timestamp; if false, the next five fields are unset */
     struct span time_range;     /* earliest and latest timestamp */

@@ -236,11 +236,29 @@ static void match_line(struct log_reader *self, const struct log_line *line) {
     }
 }
 
-/* Passes the matches of a line to `builder`.  A {me} captured by one match is copied to the other
+/* Only a restart turns PostgreSQL's primary into a standby.  Without one, any further line of the
+ * primary shows a second server. */
+static void track_leader(struct origin *origin, const struct fact *fact) {
+    const uint32_t meanings = fact->rule->meanings;
+    const int64_t at_us = origin->date_state.last_us;
+    if ((meanings & MEANS_EVENT) != 0) {
+        origin->leader_id = (meanings & MEANS(LEADER)) != 0 ? fact->process.id : 0;
+        origin->leader_us = at_us;
+        origin->has_follower = false;
+    } else if ((meanings & MEANS(FOLLOWER)) != 0 && origin->leader_id != 0) {
+        origin->has_follower = fact->process.id != origin->leader_id && at_us > origin->leader_us;
+    }
+}
+
+/* Passes the matches of a line to its origin.  A {me} captured by one match is copied to the other
  * matches of the same system. */
 static void store_matches(struct log_input *self, const struct log_line *line, bool has_time,
-                          struct builder *builder) {
+                          struct origin *origin) {
     struct log_reader *reader = self->reader;
+    struct builder *builder = &origin->builder;
+    if (origin->has_follower && line_process(line, &reader->pool).id == origin->leader_id)
+        origin->is_mixed = true;
+
     const size_t count_before = builder->facts.count;
     char text[FACT_TEXT_BYTES];
     for (size_t i = 0; i < reader->matches.count; i++) {
@@ -256,9 +274,23 @@ static void store_matches(struct log_input *self, const struct log_line *line, b
         fact.process = line_process(line, &reader->pool);
         fact.position = (int64_t)self->lines;
         builder_add_fact(builder, fact, &reader->pool);
+        if (fact.process.has_helpers)
+            track_leader(origin, &fact);
     }
 
     reader->fact_count += builder->facts.count - count_before;
+}
+
+/* Takes an unlisted zone for the line's last timestamp.  Returns false if there is none. */
+static bool take_unlisted_zone(struct log_reader *self, struct log_line *line) {
+    struct timestamp *last = line->timestamps + line->timestamp_count - 1;
+    const struct slice zone =
+        last->has_zone || last->zone_name != NULL || last->form != TIMESTAMP_PLAIN
+            ? (struct slice){}
+            : line_find_postgres_zone(line);
+    if (zone.length > 0)
+        last->zone_name = pool_intern(&self->pool, zone);
+    return zone.length > 0;
 }
 
 /* Applies the user's options to the line's timestamps, and drops one whose month stays unknown.
@@ -299,6 +331,9 @@ static void process_line(struct log_input *self, struct log_line *line) {
         return;
 
     struct origin *origin = find_or_add_origin(self, line);
+    if (line->timestamp_count > 0 && (origin->has_unlisted_zone || !origin->builder.has_timestamp))
+        origin->has_unlisted_zone |= take_unlisted_zone(reader, line);
+
     const struct slice unknown_month = complete_timestamps(reader, line);
     if (unknown_month.length > 0 && line->timestamp_count == 0 && !self->has_unknown_month)
         add_unknown_month(self, unknown_month);
@@ -346,7 +381,7 @@ static void process_line(struct log_input *self, struct log_line *line) {
         builder_add_timestamp(&origin->builder, at, self->line_no,
                               line->plain.length > 0 ? line->plain : line->text);
 
-    store_matches(self, line, has_timestamp, &origin->builder);
+    store_matches(self, line, has_timestamp, origin);
 }
 
 #define TOO_LONG "is longer than the limit of 64 KiB"
@@ -629,6 +664,8 @@ void log_input_explain(struct log_reader *self, const char *line, struct parsed_
     struct log_line read;
     line_parse(self->buffers, matcher_writer_keys(self->matcher), loaded, &read);
 
+    if (read.timestamp_count > 0)
+        (void)take_unlisted_zone(self, &read);
     (void)complete_timestamps(self, &read);
 
     /* There are no earlier lines to supply a year or zone, or to be shifted. */

@@ -54,7 +54,7 @@ static const char *skip_word(const char *at) {
 
 /* Returns the end of the separator at `at`, such as ": ", "] " or " - ", or NULL. */
 static const char *skip_separator(const char *at) {
-    const char *first = skip_blanks(at), *end = first + strspn(first, ":|])>=-");
+    const char *first = skip_blanks(at), *end = first + strspn(first, ":|])>=-,;");
     return end > first && (*first != '=' || first > at) ? end : NULL;
 }
 

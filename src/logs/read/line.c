@@ -398,13 +398,13 @@ static void parse_padded_host(struct parser *self) {
  * `daemon.info` before the tag. */
 static void skip_syslog_header(struct parser *self, struct timestamp *timestamp) {
     const char *host = self->at + 1, *host_end = skip_name(host);
-    if (*self->at != ' ' || host_end == host)
+    if (!is_blank(*self->at) || host_end == host)
         return;
 
     /* Anonymized logs may have hosts like "node#2". */
     if (*host_end == '#' && is_digit(host_end[1]))
         host_end = skip_name(host_end + 1);
-    if (*host_end != ' ')
+    if (!is_blank(*host_end))
         return;
 
     const char *tag = host_end + 1, *end = skip_path(tag);
@@ -426,7 +426,7 @@ static void skip_syslog_header(struct parser *self, struct timestamp *timestamp)
         end = skip_digits(end + 1) + 1;
     /* After other timestamps, only a PID distinguishes the header from a message.  A level in place
      * of the host means that it is not a header. */
-    if (end == tag || *end != ':' || (end[1] != ' ' && end[1] != '\0') ||
+    if (end == tag || *end != ':' || (!is_blank(end[1]) && end[1] != '\0') ||
         (!has_pid && timestamp->form != TIMESTAMP_SYSLOG) ||
         label_is_level(slice_between(host, host_end)))
         return;
@@ -873,25 +873,61 @@ const char *line_find_embedded(const struct log_line *self) {
     return NULL;
 }
 
+/* Returns the severity in a line of PostgreSQL, as in "[12] LOG:  text", or NULL. */
+static const char *find_postgres_severity(const char *message) {
+    const char *end = strstr(message, ":  "), *start = end;
+    while (start != NULL && start > message && is_upper(start[-1]))
+        start--;
+    return start != NULL && label_is_level(slice_between(start, end)) ? start : NULL;
+}
+
+struct slice line_find_postgres_zone(const struct log_line *self) {
+    if (self->separator_offset == SIZE_MAX || self->text.data[self->separator_offset + 1] != ' ')
+        return (struct slice){};
+
+    const char *start = self->text.data + self->separator_offset + 2, *end = start;
+    while (is_letter(*end))
+        end++;
+    const bool is_zone = is_upper(*start) && end - start >= 3 && end - start <= 5 &&
+                         (*end == ' ' || *end == ':') && is_upper(end[-1]) &&
+                         find_postgres_severity(end) != NULL;
+    return is_zone ? slice_between(start, end) : (struct slice){};
+}
+
+/* Returns the start of the digits that end at `end`. */
+static const char *digits_before(const char *text, const char *end) {
+    while (end > text && is_digit(end[-1]))
+        end--;
+    return end;
+}
+
 struct log_process line_process(const struct log_line *self, struct pool *names) {
-    /* The program's own id is a word before the timestamp: "12:M " or "[12] ". */
+    /* The program's own id is just before the timestamp, after any label: "12:M " or "[12] ". */
     const char *text = self->text.data;
     const char *end = text + (self->separator_offset != SIZE_MAX ? self->separator_offset : 0);
-    for (const char *word = text; word < end; word++) {
-        if (word > text && word[-1] != ' ' && word[-1] != ':')
-            continue;
-
-        const char *digits = word + (*word == '['), *after = skip_digits(digits);
-        const bool has_role = *after == ':' && is_upper(after[1]) && after + 3 == end;
-        if (after == digits || !(has_role || (*word == '[' && *after == ']' && after + 2 == end)))
-            continue;
-
+    if (end - text >= 4 && is_blank(end[-1])) {
+        const char role = end[-3] == ':' && is_upper(end[-2]) ? end[-2] : '\0';
+        const char *digits = digits_before(text, end - (role != '\0' ? 3 : 2));
+        const bool has_brackets = end[-2] == ']' && digits > text && digits[-1] == '[' &&
+                                  (digits - 1 == text || !is_word_char(digits[-2]));
         /* A Sentinel, or a child that saves data, runs beside the server. */
-        const char role = has_role ? after[1] : '\0';
         const bool is_server = role != 'X' && role != 'C';
-        return (struct log_process){ "", is_server ? (uint32_t)strtoul(digits, NULL, 10) : 0,
-                                     role };
+        if (is_digit(*digits) && (role != '\0' || has_brackets))
+            return (struct log_process){ "", is_server ? (uint32_t)strtoul(digits, NULL, 10) : 0,
+                                         .role = role };
     }
+
+    /* PostgreSQL's is after it, as "[12]" or "[12-1]".  Under syslog, the latter counts lines. */
+    const char *severity = find_postgres_severity(end), *last = NULL;
+    for (const char *at = end; severity != NULL && at < severity; at++) {
+        const char *after = *at == '[' && is_digit(at[1]) ? skip_digits(at + 1) : "";
+        if (*after == ']' || (*after == '-' && self->pid.length == 0))
+            last = at + 1;
+    }
+
+    if (last != NULL)
+        return (struct log_process){ pool_intern(names, slice_of("postgres")),
+                                     (uint32_t)strtoul(last, NULL, 10), .has_helpers = true };
 
     return (struct log_process){
         .program = pool_intern(names, self->tag),

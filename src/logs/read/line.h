@@ -64,6 +64,10 @@ void line_parse(struct line_buffers *buffers, const char *writer_keys, struct sl
  * NULL.  Too slow to call for every line. */
 const char *line_find_embedded(const struct log_line *self);
 
+/* Returns the word after the timestamp if the line is PostgreSQL's, which always writes a zone
+ * there.  Too slow to call for every line. */
+struct slice line_find_postgres_zone(const struct log_line *self);
+
 /* Returns the process that wrote the line.  Interns its name in `names`. */
 struct log_process line_process(const struct log_line *self, struct pool *names);
 

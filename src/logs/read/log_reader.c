@@ -334,6 +334,7 @@ static void add_log(struct log_reader *self, const struct log_input *input, stru
     /* The times were parsed as UTC, so subtract the zone offset. */
     if (sibling != NULL)
         builder_shift_times(lines, -sibling->local_utc_offset_s * US_PER_S);
+    log.is_mixed = origin->is_mixed;
     log.has_zone = dates->has_zone || sibling != NULL;
     log.unknown_zone = dates->is_local_offset_known || sibling != NULL ? NULL : dates->unknown_zone;
     log.is_date_order_assumed = date_state_assumes_order(dates);

@@ -13,6 +13,7 @@
 #include "core/base/text_lines.h"
 #include "logs/read/cause_rules.h"
 #include "logs/read/list.h"
+#include "logs/read/paste.h"
 #include "logs/read/pattern.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
@@ -175,9 +176,6 @@ static bool read_rule(struct reader *tokens, struct slice line, struct log_rule 
             break;
     }
 
-    const char *no_break = strstr(line.data, NO_BREAK_SPACE);
-    if (gap == end && no_break != NULL)
-        return fail_at(tokens, line, no_break, "a no-break space (U+00A0); use a plain space");
     if (gap == end)
         return fail_at(tokens, line, end,
                        "expected two spaces between the meaning and its pattern");
@@ -301,7 +299,12 @@ enum err rules_parse(struct rule_file *self, struct slice path, struct slice tex
     system->name = pool_copy(&self->pool, has_suffix ? slice_between(base, dot) : slice_of(base));
     text_copy(system->title, sizeof system->title, system->name);
 
-    struct text_lines lines = text_lines_of(copy, text.length);
+    /* Log lines are cleaned like this, so a pattern that kept a no-break space would match none.
+     * An escape stays, and is reported. */
+    char *end = copy + text.length;
+    if (memchr(copy, '\x1b', text.length) == NULL)
+        end = paste_clean(copy, end, &(bool){});
+    struct text_lines lines = text_lines_of(copy, (size_t)(end - copy));
     for (struct reader tokens; reader_next_line(&tokens, &lines, NODES_MAX);) {
         copy[lines.line + lines.length - copy] = '\0';
         const enum err err = read_line(self, &lines, &tokens);

@@ -115,7 +115,9 @@ struct slice paste_trim_margin(struct slice line) {
         at += strlen("\uFEFF");
     while (at < end && (is_blank(*at) || *at == '>'))
         at++;
-    if (!begins_with(at, end, "`") && !begins_with(at, end, "~~~"))
+    if (end - at > 1 && (*at == '+' || *at == '-') && (is_word_char(at[1]) || at[1] == '{'))
+        at++; /* of a diff */
+    if (!begins_with(at, end, "`") && !begins_with(at, end, "~~~") && !begins_with(at, end, "**"))
         return slice_between(at, end);
 
     const char mark = *at;
@@ -125,6 +127,7 @@ struct slice paste_trim_margin(struct slice line) {
         end--;
 
     /* A single word is the language of a fence. */
-    const bool is_fence = at < end && *at != '{' && memchr(at, ' ', (size_t)(end - at)) == NULL;
+    const bool is_fence =
+        mark != '*' && at < end && *at != '{' && memchr(at, ' ', (size_t)(end - at)) == NULL;
     return slice_between(is_fence ? end : at, end);
 }

@@ -19,6 +19,6 @@ bool paste_starts_with_color(struct slice line);
  * Returns the new end.  Invalid bytes stay, and set *is_not_utf8. */
 char *paste_clean(char *at, char *end, bool *is_not_utf8);
 
-/* Returns the line without its indentation, byte order mark, `> ` quoting and backticks.  Nothing
- * remains of a Markdown fence. */
+/* Returns the line without its indentation, byte order mark, `> ` quoting, the sign of a diff,
+ * backticks and `**`.  Nothing remains of a Markdown fence. */
 struct slice paste_trim_margin(struct slice line);

@@ -27,6 +27,13 @@ struct origin {
     size_t file_label_length, source_length, label_length;
     struct date_state date_state;
     struct builder builder;
+    bool has_unlisted_zone; /* one that timestamp.c does not know */
+
+    /* For a server with helpers: the process that leads, since when, and whether another process
+     * has followed since without a restart. */
+    uint32_t leader_id;
+    int64_t leader_us;
+    bool has_follower, is_mixed;
 };
 
 /* A line saved to detect duplicates of an input. */

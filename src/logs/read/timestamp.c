@@ -192,7 +192,8 @@ static const char *read_zone_name(const char *at, struct timestamp *out) {
         { "ART", UNKNOWN }, { "AST", UNKNOWN }, { "BRT", UNKNOWN }, { "BST", UNKNOWN },
         { "CDT", UNKNOWN }, { "CST", UNKNOWN }, { "GST", UNKNOWN }, { "ICT", UNKNOWN },
         { "IST", UNKNOWN }, { "MYT", UNKNOWN }, { "PHT", UNKNOWN }, { "PST", UNKNOWN },
-        { "SGT", UNKNOWN }, { "SST", UNKNOWN }, { "TRT", UNKNOWN },
+        { "SGT", UNKNOWN }, { "SST", UNKNOWN }, { "TRT", UNKNOWN }, { "NPT", UNKNOWN },
+        { "CLT", UNKNOWN }, { "COT", UNKNOWN }, { "IRST", UNKNOWN }, { "VET", UNKNOWN },
     };
     /* clang-format on */
     const char *end = at;

@@ -23,7 +23,7 @@ struct timestamp {
     bool has_zone;
     bool is_order_ambiguous; /* day and month could be swapped: "03/05/2024" */
     int32_t utc_offset_s;    /* positive east of UTC */
-    const char *zone_name;   /* its abbreviation, or NULL; static */
+    const char *zone_name;   /* its abbreviation, or NULL; static or interned */
     struct slice month_name; /* only if it is not English; `month` is 0 if it is unknown */
 };
 

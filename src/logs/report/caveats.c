@@ -51,7 +51,7 @@ struct log_phrase caveats_describe_source(const struct log_formatter *formatter)
     }
 
     if (!log->has_time) {
-        text_append(&out, ", no timestamps");
+        text_append(&out, ", no usable timestamps");
         return source;
     }
 
@@ -59,9 +59,12 @@ struct log_phrase caveats_describe_source(const struct log_formatter *formatter)
     if (!log->is_time_only)
         calendar_append_date(&out, log_format_local_us(formatter, formatter->time_range.from_us),
                              log->has_year ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
-    text_append(&out, log->has_zone ? ", times in " : ", no time zone");
+    text_append(&out,
+                log->has_zone || log->unknown_zone != NULL ? ", times in " : ", no time zone");
     if (log->has_zone)
         calendar_append_zone(&out, log->utc_offset_s);
+    else if (log->unknown_zone != NULL)
+        text_append(&out, log->unknown_zone);
     return source;
 }
 
@@ -174,8 +177,8 @@ void caveats_describe_times(const struct log_formatter *formatter, caveat_sink *
             first++;
         if (zone != NULL && first == log)
             add(context,
-                text_temp("The time zone %s in %s is ambiguous, so its times are taken as "
-                          "written. Give its offset from UTC with --zone %s=+HH:MM or "
+                text_temp("The time zone %s in %s is ambiguous or unknown, so its times are "
+                          "taken as written. Give its offset from UTC with --zone %s=+HH:MM or "
                           "-HH:MM.",
                           zone, text_excerpt(log_format_path(formatter, log->path), 200), zone));
     }
@@ -217,10 +220,11 @@ void caveats_add_warnings(struct document *out, const struct log_formatter *form
     }
 
     if (mixed.length > 0)
-        document_add(out, BLOCK_ITEM,
-                     "Lines of several nodes are mixed in %s, with no prefix that names the node. "
-                     "They are not used to find leaders. Use a separate file for each node.",
-                     mixed.data);
+        document_add(
+            out, BLOCK_ITEM,
+            "Lines of several nodes are mixed in %s, and no prefix was recognised that "
+            "names the node. They are not used to find leaders. Use a separate file for each node.",
+            mixed.data);
 
     const struct node_pairs pairs = find_pairs(formatter, clocks_order_is_unknown);
     if (pairs.count > 0)

@@ -126,7 +126,12 @@ static void add_leaderships(const struct log_report *self, struct timeline *time
                  analysis->leaderships.count > 0 ? " (? = may have started earlier or ended later)"
                                                  : "");
     if (analysis->leaderships.count == 0) {
-        document_add(self->out, BLOCK_NOTE, "No node's own log shows that it was the leader.");
+        bool has_claim = false;
+        LIST_EACH (const struct role_change, change, &analysis->changes)
+            has_claim |= entry_has_meaning(change->first, MEANS_LEADING);
+        document_add_text(self->out, BLOCK_NOTE, TONE_PLAIN,
+                          has_claim ? "The lines that claim leadership could not be used."
+                                    : "No node's own log shows that it was the leader.");
         return;
     }
 
