@@ -825,6 +825,7 @@ static void apply_lifecycle_command(struct network *network, const struct comman
     virtual_network_sync_carriers(&self->network);
     startup_cancel_deadline(&self->startup);
     workload_handle_command(&self->workload, command);
+    service_handle_command(&self->service, command);
     cluster_end_step(&self->base);
 }
 

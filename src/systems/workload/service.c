@@ -97,6 +97,16 @@ static void notify_work(struct service *self, enum event_kind kind, uint8_t node
     work_handle_event(&self->work, &event);
 }
 
+void service_handle_command(struct service *self, const struct command *command) {
+    if (set_is_empty(self->instances))
+        return;
+
+    struct event event;
+    make_event(&event, network_of(self)->now_us, EVENT_COMMAND, NODE_NONE);
+    event.command = *command;
+    work_handle_event(&self->work, &event);
+}
+
 void service_sync_nodes(struct service *self) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (!set_has(self->instances, i))

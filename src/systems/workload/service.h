@@ -74,6 +74,9 @@ void service_init(struct service *self, struct host *host);
 /* Updates the instances after nodes have started, stopped, paused or resumed.  Call immediately
  * after each change.  Does nothing on a zeroed struct. */
 void service_sync_nodes(struct service *self);
+/* Call after each command, so that the roles follow the same rules as the verdict.  Does nothing
+ * on a zeroed struct. */
+void service_handle_command(struct service *self, const struct command *command);
 /* Handles a line that `node` sent to ringleader.  Returns false if it is not one of the lines that
  * only instances send. */
 bool service_handle_line(struct service *self, uint8_t node, const char *line);
