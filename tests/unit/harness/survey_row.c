@@ -221,7 +221,7 @@ TEST(a_store_gets_the_time_to_shut_down_gracefully) {
 }
 
 TEST(a_fault_without_effect_is_skipped_unless_the_service_fails) {
-    SCRIPT(describe_result, "reset: void, A works 0, B works 5 => FAIL: [...]\n"
+    SCRIPT(describe_result, "reset: void, A works 0, A assumes 0, B works 5 => FAIL: [...]\n"
                             "reset: void, A works 0, B succeeds 5 => SKIP\n");
     EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
                 "[...]  SKIP: The fault had no effect, or could be evaded.\n[...]INCONCLUSIVE "
@@ -243,11 +243,11 @@ TEST(an_instance_in_a_crash_loop_has_not_recovered_unless_all_standbys_exit) {
 /* ---- the table ---- */
 
 TEST(the_last_step_has_its_own_column) {
-    SCRIPT(cells,
-           "kill: B works 5, A succeeds 20 => 5.0 s | 5.0 s | 0 | 20.0 s | PASS\n"
-           "reset: lease 5, A works 0 => none | 0 | 0 | FAIL\n"
-           "reset: A works 0, B succeeds 5, C succeeds 7 => none | 0 | 2.2 s+ | 5.0 s | FAIL\n"
-           "partition: A works 0, B works 5 => 5.0 s | 0 | 20.9 s+ | FAIL\n");
+    SCRIPT(cells, "kill: B works 5, A succeeds 20 => 5.0 s | 5.0 s | 0 | 20.0 s | PASS\n"
+                  "reset: lease 5, A works 0 => none | 0 | 0 | FAIL\n"
+                  "reset: A works 0, B succeeds 5, B assumes 0, C succeeds 7 => none | 0 | 2.2 s+ "
+                  "| 5.0 s | FAIL\n"
+                  "partition: A works 0, B works 5 => 5.0 s | 0 | 20.9 s+ | FAIL\n");
 }
 
 /* ---- messages and advice ---- */
@@ -260,7 +260,7 @@ TEST(a_split_brain_gets_advice_that_matches_the_observations) {
         "fails\n"
 
         /* It does ask the store, so the cause is unknown. */
-        "reset: A works 0, B works 5 => FAIL: A continued to work for [...] after B began to work\n"
+        "reset: A works 0, B works 1 => FAIL: A continued to work for [...] after B began to work\n"
 
         "store-refusal: A ends 1, A works 17, B works 17.5 => FAIL: A continued to work for [...] "
         "after B began to work\n"
@@ -297,13 +297,16 @@ TEST(a_split_brain_gets_advice_that_matches_the_observations) {
         "reset: A works 0, A assumes 0, A ends 25, B works 5 => FAIL: [...] began to work > check "
         "[...]\n"
 
-        "pause: B works 5..12, C works 8 => FAIL: B continued to work for 4.0 s after C began to "
+        "pause: B works 5..12, B assumes 0, C works 8 => FAIL: B continued to work for 4.0 s after "
+        "C began to "
         "work\n"
 
-        "store-partition: loses, E leads 3, A works 0..12, B works 6, A succeeds 5 => FAIL: "
+        "store-partition: loses, E leads 3, A works 0..12, B works 6, B assumes 0, A succeeds 5 => "
+        "FAIL: "
         "[...] > keep the lock in a store whose failover loses no writes, such as etcd\n"
 
-        "store-partition: E leads 3, A works 0..12, B works 6, A succeeds 5 => FAIL: [...]; the "
+        "store-partition: E leads 3, A works 0..12, B works 6, B assumes 0, A succeeds 5 => FAIL: "
+        "[...]; the "
         "store changed its leader\n");
 }
 
@@ -347,7 +350,8 @@ TEST(the_last_step_finds_waiting_instances_that_are_broken) {
            "was crashed in the last step\n"
            "reset: lease 5, A works 0, B succeeds 5..6 => FAIL: B led in the last step, but after "
            "50.0 s no reachable instance kept working\n"
-           "standby-partition: A works 0, B succeeds 5, C succeeds 7 => FAIL: B and C worked "
+           "standby-partition: A works 0, B succeeds 5, B assumes 0, C succeeds 7 => FAIL: B and C "
+           "worked "
            "concurrently when the leader was crashed in the last step\n");
 }
 
@@ -536,9 +540,10 @@ TEST(a_row_goes_on_without_a_member_whose_failure_is_accepted) {
 }
 
 TEST(a_limit_covers_the_last_step) {
-    SCRIPT(describe_verdict, "reset [split-brain<=1s]: lease 5, A works, B succeeds 5, C succeeds "
-                             "5 => FAIL: split-brain [...], "
-                             "expected at most 1.0 s\n");
+    SCRIPT(describe_verdict,
+           "reset [split-brain<=1s]: lease 5, A works, B succeeds 5, B assumes 0, C succeeds "
+           "5 => FAIL: split-brain [...], "
+           "expected at most 1.0 s\n");
 }
 
 TEST(an_inconclusive_row_is_never_accepted) {
@@ -563,7 +568,7 @@ TEST(an_update_finds_every_failure_of_a_row) {
 TEST(each_standby_is_restarted_and_one_must_take_over) {
     SCRIPT(
         describe_result,
-        "standby-restart: A works 0, C works 9 => FAIL: A continued to work [...]\n"
+        "standby-restart: A works 0, A assumes 0, C works 9 => FAIL: A continued to work [...]\n"
         "standby-restart: lease 5, A works 0 => FAIL: no instance took over [...] last step[...]\n"
         "standby-restart: A works 0, B lingers 0, C succeeds 5 => PASS; the shutdown of [...]\n"
         "standby-restart: A works 0, C succeeds 5 => PASS\n");
@@ -574,7 +579,7 @@ TEST(each_standby_is_restarted_and_one_must_take_over) {
 
 TEST(the_row_without_a_fault_only_waits_a_minute) {
     SCRIPT(describe_result,
-           "no-fault: A works 0, B works 50 => FAIL: split brain of A and B[...]\n"
+           "no-fault: A works 0, A assumes 0, B works 50 => FAIL: split brain of A and B[...]\n"
            "no-fault: lease 5, A works 0..30 => FAIL: no steady state was reached [...]\n");
     SCRIPT(cells, "no-fault: A works 0 => - | 0 | 0 | PASS\n");
     assert_int_equal(now_us, READY_US + SURVEY_SOAK_US);
@@ -583,7 +588,8 @@ TEST(the_row_without_a_fault_only_waits_a_minute) {
 
 TEST(a_lock_that_moves_without_a_fault_is_reported) {
     SCRIPT(describe_result,
-           "no-fault: A works 0..8, B works 6..14, C works 12..20, A works 18 => FAIL: [...]; "
+           "no-fault: A works 0..8, A assumes 0, B assumes 0, C assumes 0, B works 6..14, C works "
+           "12..20, A works 18 => FAIL: [...]; "
            "the lock moved every 6.0 s without any fault\n"
            "no-fault: A works 0..5, B works 6..11, C works 12..39, A works 40 "
            "=> PASS; the lock moved 3 times without any fault\n"

@@ -224,7 +224,7 @@ TEST(instances_without_a_lock_repeat_each_job_or_without_the_group_are_a_split_b
                     "--works[...]\n");
 }
 
-TEST(two_lines_in_a_period_are_a_split_brain_only_after_periods_with_one) {
+TEST(two_lines_in_a_period_are_a_split_brain_only_after_periods_with_one_and_a_fault) {
     begin_service(NO_GROUP);
     for (int ms = 1000; ms <= 5000; ms += 1000) {
         print(MS(ms), A, WORK_PIECE, "", "");
@@ -234,6 +234,8 @@ TEST(two_lines_in_a_period_are_a_split_brain_only_after_periods_with_one) {
 
     begin_service(NO_GROUP);
     for (int ms = 1000; ms <= 5000; ms += 1000) {
+        if (ms == 3000)
+            SCRIPT(service, "2500 C isolate\n");
         print(MS(ms), A, WORK_PIECE, "", "");
         if (ms >= 3000)
             print(MS(ms + 2), B, WORK_PIECE, "", "");

@@ -268,6 +268,7 @@ TEST(a_handover_is_no_overlap_however_quick_it_is) {
 TEST(work_of_the_old_holder_after_the_new_one_is_shown_and_fails_only_beyond_the_limit) {
     static const char lines[] =
         "A works 0..5800/100\n"
+        "A faults 4000\n"
         "B works 5050..9000/100\n"
         "cost 9000    => down 0, split 750\n"
         "overlap 9000 => A continued to work for 750 ms after B began to work\n";
@@ -286,9 +287,9 @@ TEST(work_of_the_old_holder_after_the_new_one_is_shown_and_fails_only_beyond_the
 TEST(a_batch_delayed_by_a_pause_is_reported_as_such) {
     static const char lines[] =
         "A works 0..5000/100\n"
-        "A pauses 5050\n"
+        "A faults 5050\nA pauses 5050\n"
         "B works 10000..25000/100\n"
-        "A resumes 20000\n"
+        "A heals 20000\nA resumes 20000\n"
         "A works 20050\n"
         "cost 25000 => down 5000, split 0\n"
         "incident 25000 => [...]20000 A resumes; 20050 A finished the batch that "
@@ -310,7 +311,7 @@ TEST(one_more_batch_after_a_long_block_is_no_long_split_brain) {
     SCRIPT(service, "A works 0..5350/50\n"
                     "B works 5060..40000/100\n"
                     "A works 33000..33100/100\n"
-                    "A offline 33000\n"
+                    "A offline 5000\n"
                     "cost 40000 => down 0, split 390\n"
                     "violations 40000\n");
 }
@@ -319,6 +320,7 @@ TEST(an_old_holder_that_works_on_slowly_is_a_split_brain) {
     begin_service(false, 0);
     SCRIPT(service, "A works 0..5000/100\n"
                     "A works 7050..21050/2000\n"
+                    "A offline 5000\n"
                     "B works 10000..22000/100\n"
                     "cost 22000       => down 5000, split 10000+\n"
                     "workers 22000    => AB\n"
@@ -476,12 +478,57 @@ TEST(a_service_without_a_lock_fails_unless_it_may_have_taken_one_for_each_line) 
 }
 
 TEST(a_leader_that_keeps_its_rate_beside_another_fails_unless_that_one_only_started_late) {
-    /* B works from the time at which a lock that is never renewed expires. */
     begin_service(false, 0);
-    SCRIPT(service, "A works 0..20000/1000\nB works 5500..20000/1000\n"
+    SCRIPT(service, "A works 0..20000/1000\nB works 5500..20000/1000\nD wipes 5200\n"
                     "verdict 20000 => FAIL\n"
                     "B connects 5490\n"
                     "verdict 20000 => INCONCLUSIVE\n");
+}
+
+/* From 8000 on, A and B print at the rate at which A worked alone, with replies in each gap. */
+#define BOTH_WORK "A works 8000..20000/100\nB works 8030..20000/100\n"
+
+TEST(a_lock_per_job_after_one_long_hold_is_no_split_brain) {
+    FOR_EACH (lines, "A works 0..7900/100\n" BOTH_WORK,
+              /* the others were idle, and then all are */
+              "A works 0..5000/100\n" BOTH_WORK,
+              /* the holder outlasts a fault, repaired or not */
+              "A works 0..7900/100\nA faults 4000\n" BOTH_WORK,
+              "A works 0..7900/100\nA faults 4000\nA heals 5000\n" BOTH_WORK,
+              /* another instance finishes the backlog */
+              "A works 0..4000/100\nA faults 4010\nB works 5030..7930/100\n" BOTH_WORK,
+              /* the fault comes when they already take turns */
+              "A works 0..7900/100\nA faults 9000\n" BOTH_WORK,
+              /* two others take turns while the holder is paused, and it joins them */
+              "A works 0..4000/100\nA faults 4010\nA pauses 4010\nA heals 7990\nA resumes 7990\n"
+              "B works 5030..7930/100\nC works 5560..20000/100\n" BOTH_WORK) {
+        begin_service(false, OVERLAP_FORBIDDEN_US);
+        SCRIPT(service, lines);
+        SCRIPT(service, "violations 20000\nverdict 20000 => INCONCLUSIVE\n");
+    }
+}
+
+TEST(a_leader_that_keeps_its_rate_beside_another_right_after_a_fault_is_a_split_brain) {
+    FOR_EACH (lines, "A works 0..7900/100\nD wipes 7500\n",
+              /* all begin once the store is back */
+              "A works 0..4000/100\nA faults 4010\nA heals 7900\nC works 7960..20000/100\n",
+              /* it ignores that it was replaced */
+              "A works 0..4000/100\nA faults 4010\nB works 5030..7930/100\nA heals 7990\n") {
+        begin_service(false, 0);
+        SCRIPT(service, lines);
+        SCRIPT(service, BOTH_WORK "verdict 20000 => FAIL\n");
+    }
+}
+
+TEST(a_single_turn_is_no_pass_if_any_overlap_is_forbidden) {
+    static const char lines[] = "A works 0..9000/100\nB works 5050\n";
+    begin_service(false, 0);
+    SCRIPT(service, lines);
+    SCRIPT(service, "verdict 9000 => PASS\n");
+
+    begin_service(false, OVERLAP_FORBIDDEN_US);
+    SCRIPT(service, lines);
+    SCRIPT(service, "verdict 9000 => INCONCLUSIVE\n");
 }
 
 TEST(a_holder_that_always_won_the_lock_may_take_turns_once_a_fault_slows_it_down) {
@@ -515,12 +562,12 @@ TEST(one_proven_overlap_does_not_turn_later_turns_into_a_split_brain) {
 
 TEST(an_overlap_names_the_instance_that_joined_the_work) {
     begin_service(false, 0);
-    SCRIPT(service, "A works 0..9000/100\nB works 5050\n"
+    SCRIPT(service, "A works 0..9000/100\nD wipes 5000\nB works 5050\n"
                     "overlap 9000 => B did a batch while A was working\n");
 
     begin_service(false, 0);
     SCRIPT(service,
-           "A works 0..5000/100\nB works 5050..20000/100\nA works 9000\n"
+           "A works 0..5000/100\nB works 5050..20000/100\nB offline 0\nA works 9000\n"
            "overlap 20000 => A did one more batch after B began to work\n"
            "A works 9100..12000/100\n"
            "overlap 20000 => A had stopped, but worked again for 3.0 s after B began to work\n"
@@ -554,7 +601,7 @@ TEST(instances_that_take_turns_fail_once_one_works_on_without_replies) {
 
 TEST(a_displaced_holder_that_works_in_bursts_is_a_split_brain) {
     begin_service(false, 0);
-    SCRIPT(service, "A works 0..20000/1000\nA works 20..20020/1000\nA faults 5100\n"
+    SCRIPT(service, "A works 0..20000/1000\nA works 20..20020/1000\nA faults 9100\n"
                     "B works 10500..20000/1000\nB works 10520..20000/1000\n"
                     "verdict 20000 => FAIL\n");
 }
@@ -571,6 +618,7 @@ TEST(of_three_workers_none_is_reported_to_have_worked_all_the_time) {
            "A works 0..8000/100\n"
            "B works 5030..12000/100\n"
            "C works 7060..11060/100\n"
+           "A offline 0\nB offline 0\nC offline 0\n"
            "overlap 12000 => two or more of A, B and C worked at the same time for 6.0 s\n");
 }
 
@@ -624,6 +672,7 @@ TEST(each_lock_is_measured_on_its_own) {
            "C works 10050..20000/100 bills\n"
            "cost 12000 => down 4000, split 0\n"
            "B works 15010..17010/100 bills\n"
+           "C offline 0\n"
            "violations 20000 => 16010 single leader: B and C work at the same time under the lock "
            "`bills` "
            "for more than 1.00 s\n"
@@ -696,7 +745,7 @@ TEST(overlaps_add_up_from_one_fault_to_the_next) {
 
     begin_service(false, 0);
     SCRIPT(service,
-           "A works 0..20000/100\n"
+           "A works 0..20000/100\nA offline 0\n"
            "B works 5050..5650/100\n"
            "violations 30000\n"
            "C works 9050..9650/100\n"
@@ -883,6 +932,8 @@ TEST(the_metrics_match_the_true_work_intervals) {
                 add_system_event(SYSTEM_EVENT_EXIT, node, MS(until + 1));
             }
         }
+
+        SCRIPT(service, "A offline 0\nB offline 0\nC offline 0\n");
 
         int64_t split_us = 0, down_us = 0, gap_us = 0;
         for (long ms = 0; ms <= END_MS; ms++) {

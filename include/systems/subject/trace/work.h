@@ -93,6 +93,8 @@ struct work_lock {
     int64_t handover_us; /* the last change of last_worker */
     /* --every if specified.  Otherwise the longest early gap in which nobody else worked, or 0. */
     int64_t solo_gap_us;
+    uint8_t worker_at_fault; /* last_worker when the last fault began */
+    bool is_disturbed;       /* nobody has kept the others out since the last fault or repair */
 
     /* The cadence, or how often work is printed, is learned during warm-up (before EVENT_READY).
      * It determines the idle timeout. */
@@ -151,6 +153,9 @@ struct work {
     int64_t configured_idle_timeout_us; /* --set idle; if 0, the timeout is learned */
     int64_t ready_us;      /* time of EVENT_READY (the end of warm-up), or TIME_NEVER */
     int64_t last_fault_us; /* 0 before the first fault */
+    int64_t disturbed_us;  /* the last fault or repair */
+    /* Instances without a link to the store.  A caller that knows the links sets this. */
+    struct node_set cut_off;
     struct pattern_groups groups;
     struct node_set running;
     struct work_instance instance[NODES_MAX];

@@ -196,7 +196,9 @@ void work_checker_find_unchecked(const struct monitor *monitor, struct unchecked
 
     const struct work *work = &system_state(&monitor->state)->work;
     for (uint8_t lock = 0; lock < work->lock_count; lock++) {
-        if (work_lock_is_undecided(work, lock) &&
+        const bool may_hide_overlap =
+            limit_us(monitor) == OVERLAP_FORBIDDEN_US && work->lock[lock].turn_count > 0;
+        if ((may_hide_overlap || work_lock_is_undecided(work, lock)) &&
             monitor->state.violation_counts[PROPERTY_SINGLE_LEADER] == 0) {
             out->reason[PROPERTY_SINGLE_LEADER] = UNCHECKED_CUSTOM;
             out->custom = &takes_turns;

@@ -166,10 +166,17 @@ static enum overlap_kind classify_overlap(const struct state *state,
     return are_connected ? OVERLAP_NO_PARTITION : OVERLAP_TWO_MAJORITIES;
 }
 
-/* struct work has no link state, so new overlaps are classified here. */
+/* struct work has no link state, so this tells it who is cut off, and classifies new overlaps. */
 static void fold_work(struct state *state, const struct event *event) {
     struct work *work = &system_state(state)->work;
     const uint32_t known = work->overlap_count;
+    if (system_event_kind(event) == SYSTEM_EVENT_WORK && event->node < NODES_MAX) {
+        const struct node_set reached = set_intersect(cuts_two_way_peers(&state->cuts, event->node),
+                                                      system_state(state)->system_nodes);
+        work->cut_off = set_is_empty(reached) ? set_with(work->cut_off, event->node)
+                                              : set_without(work->cut_off, event->node);
+    }
+
     work_handle_event(work, event);
     jobs_handle_event(&system_state(state)->jobs, state, event);
     tokens_handle_event(&system_state(state)->tokens, work, event);

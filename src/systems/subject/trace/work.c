@@ -392,17 +392,33 @@ static void detect_leader(const struct work *self, struct work_lock *lock, uint8
     lock->handover_us = t_us;
     if (lock->turn_count == 0)
         lock->has_leader |= shows_exclusion(self, lock, t_us - since_us);
-    else if (lock->turn_count >= TURNS_MIN && self->last_fault_us == 0)
-        lock->has_leader = false; /* it was only lucky */
+    else if (lock->turn_count >= TURNS_MIN)
+        lock->has_leader = false; /* it was only lucky, or drained a backlog */
+}
+
+/* The lock has survived a fault once an instance that reaches the store keeps the others out. */
+static void detect_recovery(const struct work *self, struct work_lock *lock, uint8_t node) {
+    const struct work_interval *own = &lock->interval[node];
+    const int64_t since_us =
+        time_max(self->disturbed_us, time_max(lock->handover_us, own->first_us));
+    if (!set_has(self->cut_off, node) && shows_exclusion(self, lock, own->last_us - since_us))
+        lock->is_disturbed = false;
+}
+
+/* Returns true if a fault has just ended a leader's solo work, and that leader is `own` or worked
+ * in its gap.  At other times, a service may well change from one long hold to a lock per job. */
+static bool is_leader_challenged(const struct work_lock *lock, const struct work_interval *own) {
+    return lock->has_leader && lock->is_disturbed && lock->worker_at_fault != NODE_NONE &&
+           lock->interval[lock->worker_at_fault].last_us >= own->last_us;
 }
 
 /* Returns true if `own` cannot have passed the lock on and taken it again in a gap of gap_us.  That
  * takes a reply from the store and yields a new token.  A leader kept all others out at its usual
- * rate, so it would also have had to wait. */
+ * rate, so it would also have had to wait; unlike the first two, that is only an inference. */
 static bool holds_throughout(const struct work *self, const struct work_lock *lock,
                              const struct work_interval *own, int64_t gap_us) {
     return own->is_offline || own->repeats_token || self->nodes_elect_leader ||
-           (lock->has_leader && !is_much_longer(gap_us, lock->solo_gap_us));
+           (is_leader_challenged(lock, own) && !is_much_longer(gap_us, lock->solo_gap_us));
 }
 
 /* Returns true if the lines of `other` in a gap of `own` may be a turn. */
@@ -489,6 +505,7 @@ static void on_work_line(struct work *self, struct work_lock *lock, uint8_t node
 
     current->is_in_batch = lock->last_worker == node;
     current->last_us = t_us;
+    detect_recovery(self, lock, node);
     add_slow_overlaps(self, lock, node);
     end_gap(self, lock, t_us);
 }
@@ -622,6 +639,7 @@ static struct work_lock *find_or_add_lock(struct work *self, const char *name, i
     lock->max_normal_gap_us = self->every_us;
     lock->solo_gap_us = self->every_us;
     lock->last_worker = NODE_NONE;
+    lock->worker_at_fault = NODE_NONE;
     text_copy(lock->name, sizeof lock->name, name);
     for (uint8_t i = 0; i < NODES_MAX; i++)
         lock->interval[i] =
@@ -757,9 +775,22 @@ static void on_system_event(struct work *self, const struct event *event) {
     }
 }
 
-void work_handle_event(struct work *self, const struct event *event) {
-    if (event->kind == EVENT_COMMAND && command_is_fault(&event->command))
+static void on_fault_or_repair(struct work *self, const struct event *event) {
+    const bool is_fault = command_is_fault(&event->command);
+    self->disturbed_us = event->t_us;
+    if (is_fault)
         self->last_fault_us = event->t_us;
+
+    for (struct work_lock *lock = self->lock; lock < self->lock + self->lock_count; lock++) {
+        lock->is_disturbed = true;
+        if (is_fault)
+            lock->worker_at_fault = lock->last_worker;
+    }
+}
+
+void work_handle_event(struct work *self, const struct event *event) {
+    if (event->kind == EVENT_COMMAND && command_disturbs(&event->command))
+        on_fault_or_repair(self, event);
 
     if (event->kind == EVENT_READY) {
         self->ready_us = event->t_us;
