@@ -17,8 +17,9 @@ enum { REDACT_VALUES_MAX = 4096 };
  */
 enum redact_scope {
     REDACT_ANYWHERE,
-    REDACT_AS_WORD,    /* not within a longer word or number */
-    REDACT_AS_PASSWORD /* only after the name of a secret, or in a URL */
+    REDACT_AS_WORD,     /* not within a longer word or number */
+    REDACT_IN_OUTPUT,   /* as a word by redact_output(), and otherwise as a password */
+    REDACT_AS_PASSWORD, /* only after the name of a secret, or in a URL */
 };
 
 /* Adds a known value, which is borrowed for the lifetime of the process.  It is also found with its
@@ -35,6 +36,7 @@ struct redaction {
     struct byte_range text;
     const char *done;              /* the end of the last secret */
     struct byte_range form, value; /* the next of each kind, or NULLs */
+    bool is_output;                /* of a program, without any words of ours */
 };
 
 struct redaction redaction_begin(const char *text, size_t length);
@@ -43,6 +45,8 @@ bool redaction_next(struct redaction *self, struct byte_range *out);
 
 /* Hides the secrets in `copy`, which is `part` of `text` or a copy of it.  Line breaks stay. */
 void redact_part(struct byte_range text, struct byte_range part, char *copy);
+/* The same for what a program has printed. */
+void redact_output(struct byte_range text, struct byte_range part, char *copy);
 void redact_in_place(char *text, size_t length);
 /* Leaves the known values, for text that is yet to be parsed: one may also be a host's name. */
 void redact_forms_in_place(char *text, size_t length);

@@ -39,8 +39,11 @@ bool redact_add_value(struct byte_range value, enum redact_scope scope) {
         return true;
 
     for (size_t i = 0; i < count; i++) {
-        if (values[i].length == length && memcmp(values[i].bytes, value.begin, length) == 0)
+        if (values[i].length == length && memcmp(values[i].bytes, value.begin, length) == 0) {
+            if (scope == REDACT_IN_OUTPUT)
+                values[i].scope = scope;
             return true;
+        }
     }
 
     if (count == REDACT_VALUES_MAX)
@@ -152,8 +155,9 @@ static bool follows_name(const char *begin, const char *at) {
            !(is_token && isdigit((unsigned char)*at));
 }
 
-static bool is_in_scope(struct byte_range text, struct byte_range found,
+static bool is_in_scope(const struct redaction *self, struct byte_range found,
                         const struct known_value *value) {
+    const struct byte_range text = self->text;
     const int before = found.begin > text.begin ? (unsigned char)found.begin[-1] : ' ';
     const int after = found.end < text.end ? (unsigned char)*found.end : ' ';
     if (value->scope == REDACT_ANYWHERE)
@@ -161,12 +165,14 @@ static bool is_in_scope(struct byte_range text, struct byte_range found,
     if (isalnum(before) || isalnum(after))
         return false;
 
-    return value->scope == REDACT_AS_WORD || (before == ':' && after == '@') ||
-           follows_name(text.begin, found.begin);
+    return value->scope == REDACT_AS_WORD ||
+           (value->scope == REDACT_IN_OUTPUT && self->is_output) ||
+           (before == ':' && after == '@') || follows_name(text.begin, found.begin);
 }
 
 /* Returns the longest of the first known values at or after `from`, or a range of NULLs. */
-static struct byte_range find_value(struct byte_range text, const char *from) {
+static struct byte_range find_value(const struct redaction *self, const char *from) {
+    const struct byte_range text = self->text;
     const size_t count = value_count;
     for (const char *at = from; count > 0 && at < text.end; at++) {
         const uint64_t seconds = value_starts[(unsigned char)*at];
@@ -179,7 +185,7 @@ static struct byte_range find_value(struct byte_range text, const char *from) {
                                   ? match((struct byte_range){ at, text.end }, value)
                                   : NULL;
             if (end != NULL && end > longest.end &&
-                is_in_scope(text, (struct byte_range){ at, end }, value))
+                is_in_scope(self, (struct byte_range){ at, end }, value))
                 longest.end = end;
         }
 
@@ -197,7 +203,7 @@ struct redaction redaction_begin(const char *text, size_t length) {
     struct redaction self = { .text = { text, text + length }, .done = text };
     if (length >= BYTES_MIN) {
         self.form = secret_forms_find(self.text, text);
-        self.value = find_value(self.text, text);
+        self.value = find_value(&self, text);
     }
 
     return self;
@@ -213,7 +219,7 @@ bool redaction_next(struct redaction *self, struct byte_range *out) {
             self->form = secret_forms_find(self->text, out->end + is_at_sign);
         } else {
             *out = self->value;
-            self->value = find_value(self->text, out->begin + 1); /* values may overlap */
+            self->value = find_value(self, out->begin + 1); /* values may overlap */
         }
 
         if (out->end > self->done) {
@@ -236,6 +242,13 @@ static void hide(struct redaction secrets, struct byte_range part, char *copy) {
 
 void redact_part(struct byte_range text, struct byte_range part, char *copy) {
     hide(redaction_begin(text.begin, (size_t)(text.end - text.begin)), part, copy);
+}
+
+void redact_output(struct byte_range text, struct byte_range part, char *copy) {
+    struct redaction secrets = { text, text.begin, secret_forms_find(text, text.begin),
+                                 .is_output = true };
+    secrets.value = find_value(&secrets, text.begin);
+    hide(secrets, part, copy);
 }
 
 void redact_in_place(char *text, size_t length) {

@@ -36,7 +36,7 @@ static struct window read_window(int fd, size_t bytes, int64_t offset) {
     const size_t end = (size_t)got < self.before + bytes ? (size_t)got : self.before + bytes;
     const struct byte_range part = { self.raw + self.before, self.raw + end };
     memcpy(self.hidden + self.before, part.begin, end - self.before);
-    redact_part((struct byte_range){ self.raw, self.raw + got }, part, self.hidden + self.before);
+    redact_output((struct byte_range){ self.raw, self.raw + got }, part, self.hidden + self.before);
     self.count = (ssize_t)(end - self.before);
     return self;
 }

@@ -26,6 +26,12 @@ enum {
     ENCODED_BYTES = 512,      /* longer values are not put into URLs */
 };
 
+enum source {
+    FROM_ENVIRONMENT, /* which a child process inherits */
+    FROM_ARGUMENTS,
+    FROM_CONFIGURATION,
+};
+
 static char list[KNOWN_SECRETS_LIST_BYTES];
 
 /* The filter borrows its values. */
@@ -55,7 +61,7 @@ static bool is_in_manual(struct byte_range value) {
     return false;
 }
 
-static enum redact_scope scope_of(struct byte_range value) {
+static enum redact_scope scope_of(struct byte_range value, enum source source) {
     const size_t length = range_length(value);
     size_t letters = 0, digits = 0;
     for (const char *at = value.begin; at < value.end; at++) {
@@ -64,20 +70,25 @@ static enum redact_scope scope_of(struct byte_range value) {
     }
 
     int64_t us;
-    if (length <= TINY_BYTES || text_parse_duration(value.begin, length, &us) ||
-        (length <= PHRASE_BYTES && is_in_manual(value)))
+    if (length <= TINY_BYTES)
         return REDACT_AS_PASSWORD;
+
+    /* A server does print the password of its configuration, but a variable may be unrelated. */
+    if (text_parse_duration(value.begin, length, &us) ||
+        (length <= PHRASE_BYTES && is_in_manual(value)))
+        return source == FROM_CONFIGURATION ? REDACT_IN_OUTPUT : REDACT_AS_PASSWORD;
     return length <= WORD_BYTES && (letters == length || digits == length) ? REDACT_AS_WORD
                                                                            : REDACT_ANYWHERE;
 }
 
-static bool add_copy(struct byte_range value) {
+static bool add_copy(struct byte_range value, enum source source) {
     if (range_length(value) > sizeof pool - pool_bytes)
         return false;
 
     const char *copy = memcpy(pool + pool_bytes, value.begin, range_length(value));
     pool_bytes += range_length(value);
-    return redact_add_value((struct byte_range){ copy, pool + pool_bytes }, scope_of(value));
+    return redact_add_value((struct byte_range){ copy, pool + pool_bytes },
+                            scope_of(value, source));
 }
 
 static bool add_to_list(struct byte_range line) {
@@ -89,12 +100,11 @@ static bool add_to_list(struct byte_range line) {
 
     const size_t used = strlen(list);
     return text_format_exact(list + used, sizeof list - used, "%.*s\n", (int)range_length(line),
-                             line.begin) &&
-           add_copy(line);
+                             line.begin);
 }
 
 /* Programs' output is searched line by line, so each line of a key is a value. */
-static bool add_lines(struct byte_range value, bool is_inherited) {
+static bool add_lines(struct byte_range value, enum source source) {
     bool fits = true;
     for (const char *at = value.begin; at < value.end;) {
         size_t length;
@@ -102,14 +112,14 @@ static bool add_lines(struct byte_range value, bool is_inherited) {
         for (line.end = line.begin + length; line.begin < line.end && *line.begin == ' ';)
             line.begin++;
         if (line.begin < line.end)
-            fits &= is_inherited ? add_copy(line) : add_to_list(line);
+            fits &= (source == FROM_ENVIRONMENT || add_to_list(line)) && add_copy(line, source);
     }
 
     return fits;
 }
 
 bool known_secrets_add(const char *value) {
-    return add_lines(range_of(value), false);
+    return add_lines(range_of(value), FROM_CONFIGURATION);
 }
 
 const char *known_secrets_list(void) {
@@ -119,17 +129,17 @@ const char *known_secrets_list(void) {
 /* ---- command lines and variables ---- */
 
 /* Names such as GOOGLE_APPLICATION_CREDENTIALS and PWD hold paths, which messages must show. */
-static bool add_unless_path(struct byte_range value, bool is_inherited) {
+static bool add_unless_path(struct byte_range value, enum source source) {
     char path[PATH_MAX];
     const bool is_path =
         memchr(value.begin, '/', range_length(value)) != NULL &&
         text_format_exact(path, sizeof path, "%.*s", (int)range_length(value), value.begin) &&
         access(path, F_OK) == 0;
-    return is_path || add_lines(value, is_inherited);
+    return is_path || add_lines(value, source);
 }
 
 /* A program prints the password of a URL without its escapes. */
-static bool add_unescaped(struct byte_range value, bool is_inherited) {
+static bool add_unescaped(struct byte_range value, enum source source) {
     struct text plain = text_local(ENCODED_BYTES);
     for (const char *at = value.begin; at < value.end; at++) {
         uint64_t code;
@@ -140,20 +150,20 @@ static bool add_unescaped(struct byte_range value, bool is_inherited) {
     }
 
     return plain.truncated || plain.length == range_length(value) ||
-           add_lines(range_of(plain.data), is_inherited);
+           add_lines(range_of(plain.data), source);
 }
 
-static bool add_forms(const char *string, bool is_inherited) {
+static bool add_forms(const char *string, enum source source) {
     const struct byte_range text = range_of(string);
     bool fits = true;
     for (struct byte_range found = secret_forms_find(text, string); found.begin != NULL;
          found = secret_forms_find(text, found.end + (*found.end == '@'))) {
-        fits &= add_unless_path(found, is_inherited) && add_unescaped(found, is_inherited);
+        fits &= add_unless_path(found, source) && add_unescaped(found, source);
 
         /* In `password=x&user=y`, the form cannot tell where the password ends. */
         const char *separator = found.begin + strcspn(found.begin, "&;,");
         if (separator < found.end)
-            fits &= add_lines((struct byte_range){ found.begin, separator }, is_inherited);
+            fits &= add_lines((struct byte_range){ found.begin, separator }, source);
     }
 
     return fits;
@@ -183,7 +193,7 @@ static bool is_secret_variable(struct byte_range name, struct byte_range value) 
 }
 
 /* `word` is part of a string, and may be NAME=VALUE. */
-static bool add_variable(struct byte_range word, bool is_inherited) {
+static bool add_variable(struct byte_range word, enum source source) {
     const struct byte_range name = { word.begin, word.begin + strcspn(word.begin, "= -") };
     if (*name.end != '=')
         return true;
@@ -191,15 +201,15 @@ static bool add_variable(struct byte_range word, bool is_inherited) {
     const struct byte_range value = { name.end + 1, word.end };
     const char *colon = memchr(value.begin, ':', range_length(value));
     if (colon != NULL && ends_with(name, "_USER")) /* etcdctl takes USER:PASSWORD */
-        return add_lines((struct byte_range){ colon + 1, value.end }, is_inherited);
-    return !is_secret_variable(name, value) || add_unless_path(value, is_inherited);
+        return add_lines((struct byte_range){ colon + 1, value.end }, source);
+    return !is_secret_variable(name, value) || add_unless_path(value, source);
 }
 
 bool known_secrets_add_environment(void) {
     bool fits = true;
     for (char *const *variable = environ; *variable != NULL; variable++)
-        fits &= add_variable(range_of(*variable), true) &&
-                add_forms(*variable + strcspn(*variable, "="), true);
+        fits &= add_variable(range_of(*variable), FROM_ENVIRONMENT) &&
+                add_forms(*variable + strcspn(*variable, "="), FROM_ENVIRONMENT);
     return fits;
 }
 
@@ -209,7 +219,7 @@ static bool add_assignments(const char *command) {
     for (const char *at = command; *at != '\0'; at += strspn(at, " ;")) {
         const struct byte_range word = { at, at + strcspn(at, " ;") };
         if (at + strcspn(at, " ;$`'\"\\(") == word.end)
-            fits &= add_variable(word, false);
+            fits &= add_variable(word, FROM_ARGUMENTS);
         at = word.end;
     }
 
@@ -226,15 +236,16 @@ bool known_secrets_add_arguments(char *const *arguments) {
     struct text line = text_init(buffer, bytes);
     for (char *const *word = arguments; *word != NULL; word++) {
         /* After `env`, a value may have blanks.  After --app or `sh -c`, it ends at the first. */
-        fits &= follows_option ? add_assignments(*word) : add_variable(range_of(*word), false);
-        fits &= add_forms(*word, false);
+        fits &=
+            follows_option ? add_assignments(*word) : add_variable(range_of(*word), FROM_ARGUMENTS);
+        fits &= add_forms(*word, FROM_ARGUMENTS);
         follows_option = (*word)[0] == '-' && !text_equal(*word, "--");
 
         text_append_char(&line, ' ');
         text_append_posix_quoted(&line, *word);
     }
 
-    fits &= add_forms(line.data, false); /* the value of an option is the next word */
+    fits &= add_forms(line.data, FROM_ARGUMENTS); /* the value of an option is the next word */
     free(buffer);
     return fits;
 }

@@ -176,7 +176,8 @@ static void on_line(struct instance_output *self, const char *bytes, size_t leng
         sandbox_io_report("warning ", text_temp("printed a line on which a pattern needs more than "
                                                 "%d steps; such lines do not match",
                                                 MATCH_STEPS_MAX));
-    redact_in_place(line.data, line.length);
+    const struct byte_range printed = { line.data, line.data + line.length };
+    redact_output(printed, printed, line.data);
     if (matches) {
         text_copy(match.line.text, sizeof match.line.text, line.data);
         on_match(self, &match);
