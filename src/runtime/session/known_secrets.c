@@ -23,7 +23,7 @@ enum {
     PHRASE_BYTES = 24,        /* up to this length, it may be one of our own terms */
     KEY_BYTES_MIN = 6,        /* for a variable whose name only hints at a secret */
     PLAIN_KEY_BYTES_MIN = 16, /* the same, if its value may be a name or a quantity */
-    ENCODED_BYTES = 512,      /* longer values are not put into URLs */
+    ENCODED_BYTES = 512,      /* of a password in a URL */
 };
 
 enum source {
@@ -69,10 +69,10 @@ static enum redact_scope scope_of(struct byte_range value, enum source source) {
         digits += isdigit((unsigned char)*at) != 0;
     }
 
-    int64_t us;
     if (length <= TINY_BYTES)
         return REDACT_AS_PASSWORD;
 
+    int64_t us;
     /* A server does print the password of its configuration, but a variable may be unrelated. */
     if (text_parse_duration(value.begin, length, &us) ||
         (length <= PHRASE_BYTES && is_in_manual(value)))
@@ -81,14 +81,18 @@ static enum redact_scope scope_of(struct byte_range value, enum source source) {
                                                                            : REDACT_ANYWHERE;
 }
 
+/* Each run of a campaign adds the same values again. */
 static bool add_copy(struct byte_range value, enum source source) {
-    if (range_length(value) > sizeof pool - pool_bytes)
-        return false;
+    const size_t length = range_length(value);
+    const char *copy = memmem(pool, pool_bytes, value.begin, length);
+    if (copy == NULL) {
+        if (length > sizeof pool - pool_bytes)
+            return false;
+        copy = memcpy(pool + pool_bytes, value.begin, length);
+        pool_bytes += length;
+    }
 
-    const char *copy = memcpy(pool + pool_bytes, value.begin, range_length(value));
-    pool_bytes += range_length(value);
-    return redact_add_value((struct byte_range){ copy, pool + pool_bytes },
-                            scope_of(value, source));
+    return redact_add_value((struct byte_range){ copy, copy + length }, scope_of(value, source));
 }
 
 static bool add_to_list(struct byte_range line) {

@@ -145,6 +145,11 @@ TEST(a_known_value_is_found_however_its_punctuation_is_escaped) {
     SCRIPT(hidden, "Wä 'w`/&w2 Wax'w`/&w1 => unchanged\n");
 }
 
+TEST(a_value_that_is_added_again_takes_no_more_space) {
+    for (int i = 0; i < 2000; i++)
+        assert_true(known_secrets_add(text_temp("%0200d", 7)));
+}
+
 TEST(markup_and_private_keys_keep_their_frame) {
     char text[] = "<password>abc</password> ACL SETUSER u on >abc ~*\n\033[1mBearer \033[0mabc\n"
                   "-----BEGIN PRIVATE KEY-----\nMIIE\nab==\n-----END PRIVATE KEY-----\nnext";
