@@ -141,6 +141,8 @@ def test_errors_show_no_secret(dry):
         f"run leader-dies --engine sim {REPORTS} -- env {TYPED} ./dies.sh {OPTIONS}", USAGE
     )
     dry(f"run leader-dies --engine sim -- ./missing {TYPED} {OPTIONS}", USAGE)
+    nested = shlex.quote(f"{TYPED} ./dies.sh {OPTIONS}")
+    dry(f"run leader-dies --engine sim --report out/nested.md -- sh -c {nested}", USAGE)
     dry("run wrong.ring", USAGE)
     dry(f"run --scenario 'kill x://u:{secret('cut' * 20)}@db'", USAGE)
     dry(f"run leader-dies --password={secret('unknown')}", USAGE)

@@ -9,8 +9,9 @@
 #include "core/base/text.h"
 
 struct escaped_char scan_peek(struct byte_range rest) {
-    if (range_starts_with(rest, "'\\''")) /* a quote within the quotes of a shell */
-        return (struct escaped_char){ '\'', 1, rest.begin + strlen("'\\''") };
+    const size_t quote_bytes = range_shell_quote_length(rest);
+    if (quote_bytes > 0)
+        return (struct escaped_char){ '\'', 1, rest.begin + quote_bytes };
 
     struct escaped_char next = { .end = rest.begin };
     for (; next.end < rest.end && *next.end == '\\'; next.end++)
@@ -130,8 +131,17 @@ bool scan_starts_with_quote(struct byte_range rest) {
 
 struct byte_range scan_first_value(struct byte_range rest, const char *stops) {
     rest.begin += range_starts_with(rest, "$'");
-    if (scan_starts_with_quote(rest))
-        return scan_first_quoted(rest);
+    if (scan_starts_with_quote(rest)) {
+        struct byte_range value = scan_first_quoted(rest);
+
+        /* A shell joins quoted parts, as in 'a'"b". */
+        const struct byte_range closing = { value.end, rest.end };
+        const struct byte_range next = { scan_peek(closing).end, rest.end };
+        if (scan_peek(closing).value == '\'' && scan_peek(next).value == '"' &&
+            !scan_ends_string(next))
+            value.end = scan_first_word(next, "").end;
+        return value;
+    }
 
     struct byte_range word = scan_first_word(rest, stops);
     if (word.end > word.begin && (word.end[-1] == ',' || word.end[-1] == ';'))

@@ -86,13 +86,16 @@ static bool fits(struct byte_range text, const char *pattern) {
  * `wanted`, and otherwise 0.  Sets *bytes to the length of what it stands for.  Its code is not
  * compared: the letters and digits around it are evidence enough. */
 static size_t escape_length(struct byte_range text, struct byte_range wanted, size_t *bytes) {
-    static const char *const of_byte[] = { "%HH", "\\xHH", "'\\''", "'\"'\"'" };
+    static const char *const of_byte[] = { "%HH", "\\xHH" };
     static const char *const of_character[] = { "\\udHHH\\udHHH", "\\uHHHH", "&#xHH;", "&#HHH;",
                                                 "&#HH;",          "&amp;",   "&quot;", "&apos;",
                                                 "&lt;",           "&gt;" };
     *bytes = 1;
+    if (*wanted.begin == '\'' && range_shell_quote_length(text) > 0)
+        return range_shell_quote_length(text);
     if (*wanted.begin == '%' && !fits(text, "%25"))
         return 0;
+
     for (size_t i = 0; i < COUNT_OF(of_byte); i++) {
         if (fits(text, of_byte[i]))
             return strlen(of_byte[i]);

@@ -142,7 +142,7 @@ static bool add_unless_path(struct byte_range value, enum source source) {
     return is_path || add_lines(value, source);
 }
 
-/* A program prints the password of a URL without its escapes. */
+/* A program prints a password without the escapes of its URL or command. */
 static bool add_unescaped(struct byte_range value, enum source source) {
     struct text plain = text_local(ENCODED_BYTES);
     for (const char *at = value.begin; at < value.end; at++) {
@@ -150,7 +150,9 @@ static bool add_unescaped(struct byte_range value, enum source source) {
         const bool is_escape = *at == '%' && value.end - at > 2 &&
                                text_parse_uint((char[]){ '0', 'x', at[1], at[2] }, 4, &code);
         text_append_char(&plain, is_escape ? (char)code : *at);
-        at += is_escape ? 2 : 0;
+
+        const size_t quote_bytes = range_shell_quote_length((struct byte_range){ at, value.end });
+        at += is_escape ? 2 : quote_bytes > 0 ? quote_bytes - 1 : 0;
     }
 
     return plain.truncated || plain.length == range_length(value) ||

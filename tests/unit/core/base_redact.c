@@ -142,6 +142,8 @@ TEST(a_known_value_is_found_however_its_punctuation_is_escaped) {
         assert_int_equal(strspn(line, "*"), strlen(spelling));
     }
 
+    assert_true(known_secrets_add("V'\\''v1"));
+    SCRIPT(hidden, "V'^''^'^'''^''v1 => ****************\n");
     SCRIPT(hidden, "Wä 'w`/&w2 Wax'w`/&w1 => unchanged\n");
 }
 
