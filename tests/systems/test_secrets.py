@@ -179,7 +179,7 @@ def test_a_password_within_a_name_changes_no_result(dry_cli):
     assert dry_cli(run, DB_PASSWORD="myapp").returncode == PASS
     assert dry_cli("explain run.jsonl", DB_PASSWORD="myapp").returncode == PASS
 
-    lines = (f"Mar  3 02:1{n}:00 myapp{n} etcd[9]: a{n} became leader at term {n}\n" for n in (1, 2))
+    lines = (f"Mar  3 02:1{n}:00 myapp{n} etcd[9]: a{n} became leader at term {n}\n" for n in "12")
     dry_cli.write("all.log", "".join(lines))
     done = dry_cli("explain all.log --format json", DB_PASSWORD="myapp1")
     assert [period["node"] for period in json.loads(done.stdout)["leaders"]] == ["******", "myapp2"]

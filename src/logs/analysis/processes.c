@@ -92,13 +92,11 @@ static bool add_entry(struct role_holders *self, const struct log_entry *entry) 
 }
 
 void processes_mark_mixed(struct analysis *analysis) {
-    const struct log *log = NULL;
     struct role_holders holders = {};
     LIST_EACH (const struct log_entry, entry, &analysis->entries) {
-        if (entry->log != log)
+        if (entry > analysis->entries.data && entry->log != entry[-1].log)
             holders.count = 0;
-        log = entry->log;
-        if (entry->node != LOG_NODE_NONE && log->is_mixed)
+        if (entry->node != LOG_NODE_NONE && entry->log->is_mixed)
             analysis->nodes[entry->node].is_mixed = true;
 
         if (entry->node != LOG_NODE_NONE && entry->fact->process.id != 0 &&

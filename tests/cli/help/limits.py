@@ -45,9 +45,7 @@ ROWS = {
     "keepalived's `@host` names": "MAX_HOSTS",
     "matching Pacemaker's `target-pattern`": "PATTERN_TIMEOUT_S",
     "all passwords, with those of the command line": "KNOWN_SECRETS_LIST_BYTES",
-    "all secrets, with those of the environment": (
-        "KNOWN_SECRETS_POOL_BYTES; REDACT_VALUES_MAX"
-    ),
+    "all secrets, with those of the environment": "KNOWN_SECRETS_POOL_BYTES; REDACT_VALUES_MAX",
     "settings that `explain` compares": "_MAX_FILE_SETTINGS",
     "expected file": "EXPECTED_FILE_BYTES-1",
     "key script": "SCRIPT_BYTES_MAX-1; script.c:TEXT_BYTES_MAX-1",
