@@ -181,11 +181,15 @@ static int verdict_exit(void) {
     if (source != NULL && (!source->has_verdict || source->verdict.exit > EXIT_INCONCLUSIVE))
         return exit_code_most_severe(verdict.exit, EXIT_INCONCLUSIVE);
 
-    /* A key script that only takes pictures need not wait for a leader. */
-    const bool has_scenario = session.scenario != NULL && session.scenario->count > 0;
-    const bool takes_pictures = next.options.no_terminal && !has_scenario && source == NULL &&
-                                verdict_expectation_count(&verdict.counts) == 0;
-    return takes_pictures ? session.monitor.verdict.exit : verdict.exit;
+    return verdict.exit;
+}
+
+/* A key script that only presses keys may quit at any time, so its run is never inconclusive. */
+static bool has_final_verdict(void) {
+    const bool checks_something = (session.scenario != NULL && session.scenario->count > 0) ||
+                                  session.reads_trace ||
+                                  verdict_expectation_count(&session.monitor.verdict) > 0;
+    return has_verdict() && (checks_something || verdict_exit() != EXIT_INCONCLUSIVE);
 }
 
 /* Returns true if the run may replace an earlier trace or recording.  `code` is that of
@@ -218,7 +222,7 @@ static int show_session(const char *warning, struct asciicast *cast) {
     /* A script without a terminal prints only the screens that it requests.  After a terminal or
      * script error, a PASS would contradict the exit code. */
     const bool has_error = code != EXIT_PASS && code <= EXIT_SIGNAL_BASE;
-    if (!options->no_terminal && !has_error && has_verdict())
+    if (!options->no_terminal && !has_error && has_final_verdict())
         final_verdict_capture(&dashboard);
 
     loop_close(&dashboard);
@@ -252,7 +256,7 @@ static int show_run(const struct scenario *scenario, const char *warning, struct
 
     const int shown = show_session(warning, cast);
     /* A run that the user has replaced with another counts only if it has failed. */
-    const int verdict = has_verdict() && !next.is_starting ? verdict_exit() : EXIT_PASS;
+    const int verdict = has_final_verdict() && !next.is_starting ? verdict_exit() : EXIT_PASS;
     /* Stop the nodes, and pass on the number of the signal that ended the dashboard, or 0. */
     session_end_by_signal(&session, shown > EXIT_SIGNAL_BASE ? shown - EXIT_SIGNAL_BASE : 0);
     int closed = diagnostics_report(session_close(&session), &session.info);

@@ -27,6 +27,7 @@ static void press(const char *key) {
 
 static void start_and_block(const char *how) {
     const char *const args[] = { "-n", "10", "--trace", path, NULL };
+    unlink(path); /* a trace that replaces another appears only at the end */
     pty_start(&pty, &(struct pty_options){ .rows = 100, .cols = 300 }, args);
     ok(pty_wait_ready(&pty), "%s: started", how);
     for (int i = 0; i < 20; i++) { /* full redraws fill all buffers */
