@@ -5,7 +5,7 @@
  *     node/      the members: their sandboxes, processes, roles and startup
  *     network/   their Ethernet frames, and the faults of links, ports and interfaces
  *     workload/  the clients that write and read back, or the instances of a service
- *     disk/      slow, failing and full disks, inside a member
+ *     disk/      disk faults and the loss of unsynced writes, inside a member
  *     clock/     a separate wall clock, inside a member
  */
 #include "systems/system.h"
@@ -322,8 +322,11 @@ static void tick(struct system *self) {
 
     const bool was_ready = self->startup.is_ready;
     abort_run(self, startup_tick(&self->startup, &info), &info);
-    if (self->startup.is_ready && !was_ready)
+    if (self->startup.is_ready && !was_ready) {
         log_scanner_handle_cluster_start(&self->logs);
+        /* The new cluster stands for one that was set up long ago. */
+        members_sync_disks(&self->members);
+    }
 
     self->next_tick_us = clients_next_tick_us(network->now_us, self->startup.is_ready);
     const bool ends_second = self->next_tick_us % US_PER_S < WRITE_INTERVAL_US;
@@ -567,34 +570,72 @@ static void on_node_stop(struct network *network, uint8_t id) {
     service_sync_nodes(&self->service);
 }
 
-/* Kills `targets` like a power failure, so that peers get no FIN or RST.  Unless kill_running is
- * set, kills only nodes that are shutting down.  Returns the targets that are now down. */
-static struct node_set power_off(struct system *self, struct node_set targets, bool kill_running) {
-    struct node_set down = SET_EMPTY;
-    if (!cluster_begin_step(&self->base))
-        return down;
-
-    const struct node_set stopping = members_stopping_nodes(&self->members);
+/* Takes down the running nodes among `targets`, so that their peers get no FIN or RST.  Returns
+ * those that have something to lose in a power loss, which is none while the cluster is set up. */
+static struct node_set end_incarnations(struct system *self, struct node_set targets) {
+    struct node_set ended = SET_EMPTY;
     for (uint8_t id = 0; id < self->node_count; id++) {
-        if (!set_has(targets, id))
+        if (!set_has(targets, id) || !self->base.network->node[id].alive)
             continue;
 
-        if (!kill_running && set_has(stopping, id))
-            network_emit_note(
-                &self->host.sim.network, NOTE_WARNING,
-                text_temp("%s was still shutting down at `revive`, and was powered off",
-                          node_name(id)));
+        host_end_incarnation(&self->host, id);
+        ended = set_with(ended, id);
+    }
 
-        /* members_terminate() ends the process below, without the lock. */
-        if (kill_running || set_has(stopping, id))
-            host_end_incarnation(&self->host, id);
-        if (!self->base.network->node[id].alive)
+    return self->startup.is_ready ? ended : SET_EMPTY;
+}
+
+/* Ends the processes of the nodes that are `down`.  Those in `unpowered` lose their unsynced
+ * writes.  Call without the lock. */
+static void terminate(struct system *self, struct node_set down, struct node_set unpowered) {
+    struct network *network = self->base.network;
+    struct power_loss losses[NODES_MAX];
+    const enum err err = members_cut_power(&self->members, unpowered, losses, &network->info);
+    members_terminate(&self->members, down);
+    if (err != ERR_NONE)
+        network->err = err;
+    if (err != ERR_NONE || set_is_empty(unpowered) || !cluster_begin_step(&self->base))
+        return;
+
+    while (!set_is_empty(unpowered)) {
+        const uint8_t id = set_pop(&unpowered);
+        if (losses[id].lost_bytes == 0 && losses[id].untested == UNTESTED_NONE)
+            continue;
+
+        struct event event;
+        system_event_init(&event, network->now_us, SYSTEM_EVENT_POWER_LOSS, id);
+        power_loss_store(&losses[id], &event);
+        network_emit(network, &event);
+    }
+
+    cluster_end_step(&self->base);
+}
+
+/* Stops `targets` for the command `kill` or `crash`.  For `revive`, stops only those that are
+ * shutting down.  Returns the targets that are now down. */
+static struct node_set stop_nodes(struct system *self, struct node_set targets,
+                                  enum command_kind kind) {
+    if (!cluster_begin_step(&self->base))
+        return SET_EMPTY;
+
+    const struct node_set stopped =
+        kind == COMMAND_REVIVE ? set_intersect(targets, members_stopping_nodes(&self->members))
+                               : targets;
+    for (struct node_set rest = stopped; kind == COMMAND_REVIVE && !set_is_empty(rest);)
+        network_emit_note(&self->host.sim.network, NOTE_WARNING,
+                          text_temp("%s was still shutting down at `revive`, and was powered off",
+                                    node_name(set_pop(&rest))));
+
+    const struct node_set ended = end_incarnations(self, stopped);
+    struct node_set down = SET_EMPTY;
+    for (uint8_t id = 0; id < self->node_count; id++) {
+        if (set_has(targets, id) && !self->base.network->node[id].alive)
             down = set_with(down, id);
     }
 
     cluster_end_step(&self->base);
-    members_terminate(&self->members, down);
-    return down;
+    terminate(self, down, kind == COMMAND_CRASH ? SET_EMPTY : ended);
+    return self->base.network->err == ERR_NONE ? down : SET_EMPTY;
 }
 
 /* Starts a member that is down and whose processes have exited.  Returns false if the cluster
@@ -635,14 +676,15 @@ static void execute_fence_request(struct network *network) {
         return;
     }
 
-    if (request.action != FENCE_ON)
-        host_end_incarnation(&self->host, request.target);
+    const struct node_set ended =
+        end_incarnations(self, request.action != FENCE_ON ? set_of(request.target) : SET_EMPTY);
     const bool is_off = !network->node[request.target].alive;
     cluster_end_step(&self->base);
 
     if (is_off)
-        members_terminate(&self->members, set_of(request.target));
-    if (is_off && request.action != FENCE_OFF && !power_on(self, request.target))
+        terminate(self, set_of(request.target), ended);
+    if (network->err != ERR_NONE ||
+        (is_off && request.action != FENCE_OFF && !power_on(self, request.target)))
         return;
 
     if (!cluster_begin_step(&self->base))
@@ -721,7 +763,7 @@ static void crash(struct system *self, struct node_set targets) {
     }
 
     cluster_end_step(&self->base);
-    (void)power_off(self, targets, true);
+    (void)stop_nodes(self, targets, COMMAND_CRASH);
 
     for (uint8_t id = 0; id < NODES_MAX; id++) {
         for (bool more = packet_fds[id] >= 0; more && cluster_begin_step(&self->base);) {
@@ -800,14 +842,14 @@ static void apply_lifecycle_command(struct network *network, const struct comman
     struct system *self = system_of(network);
     struct node_set revived = SET_EMPTY;
     if (command->kind == COMMAND_KILL)
-        (void)power_off(self, command->nodes, true);
+        (void)stop_nodes(self, command->nodes, COMMAND_KILL);
     if (command->kind == COMMAND_CRASH)
         crash(self, command->nodes);
     if (command->kind == COMMAND_BACKUP)
         back_up(self, command->nodes);
     /* A member that is still shutting down is killed first.  A running member is left alone. */
     if (command->kind == COMMAND_REVIVE)
-        revived = power_off(self, command->nodes, false);
+        revived = stop_nodes(self, command->nodes, COMMAND_REVIVE);
 
     for (uint8_t id = 0; id < self->node_count; id++) {
         if (set_has(revived, id) && !power_on(self, id))

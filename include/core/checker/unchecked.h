@@ -30,6 +30,7 @@
     X(TIMERS, "the timers are inconsistent")                                                       \
     X(PERSISTENT_FAULT, "a fault lasts to the end of the run")                                     \
     X(NEEDS_OVERLAP, "requires --overlap")                                                         \
+    X(UNSYNCED_KEPT, "a power loss kept data that may not have been synced")                       \
     X(NOT_STARTED, "the cluster has not started")
 
 enum unchecked_reason {

@@ -165,7 +165,7 @@ struct state {
     uint64_t rejected_writes;                  /* at the shared resource */
     uint64_t violation_counts[PROPERTY_COUNT]; /* including expected violations */
     struct busy busy;
-    PRIVATE_STORAGE(54 * 1024);
+    PRIVATE_STORAGE(56 * 1024);
     /* Set if only checkers read the state.  Skips tracking messages in flight and the node fields
      * derived from them: awaited_replies, collected_votes, last_sender,
      * heartbeat_us, heartbeat_sent_us, pre_vote_us, last_attempt_us and stepped_down. */

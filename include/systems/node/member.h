@@ -8,6 +8,7 @@
 
 #include "core/base/time.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/power_loss.h"
 
 #define MEMBER_ARGUMENT "--member"
 #define MEMBER_PROCESS_NAME "ringleader-node" /* the name of a member's own processes in /proc */
@@ -58,14 +59,18 @@ extern const char *const member_pattern_variables[WORK_ENDS + 1];
 #define MEMBER_HOST_PORTS_VARIABLE "RINGLEADER_HOST_PORTS"
 /* If set, the member's commands run as user 0. */
 #define MEMBER_ROOT_VARIABLE "RINGLEADER_ROOT"
-/* If set, the member will get no disk fault. */
-#define MEMBER_RELIABLE_DISK_VARIABLE "RINGLEADER_RELIABLE_DISK"
 /* The list of known_secrets_list(). */
 #define MEMBER_SECRETS_VARIABLE "RINGLEADER_SECRETS"
 /* Lists the commands that the user supplied instead of an adapter.  Each item is a name from
  * member_verb_variables, or MEMBER_USER_INSTANCE for a service instance. */
 #define MEMBER_USER_VERBS_VARIABLE "RINGLEADER_USER_VERBS"
 #define MEMBER_USER_INSTANCE "instance"
+
+/* The reply to the request `power-loss`. */
+struct member_last_report {
+    struct power_loss loss;
+    int error; /* 0, or the errno with which a file could not be restored */
+};
 
 /* Special values for the delay in a `disk` request to the init process. */
 enum { DISK_FAILS = -1, DISK_FULL = -2 };

@@ -45,6 +45,8 @@ struct panel {
     struct short_text address; /* of a real node, or "" */
     struct short_text lag;     /* such as "lag 12 s", or "" */
     bool is_behind;            /* the lag is worth a warning */
+    /* What a down node's disk has lost, such as "lost 12 KB unsynced" and "in FILE", or "". */
+    struct short_text loss, loss_place;
 };
 
 /* Appends a line and returns it.  Lines that do not fit are dropped from the end. */

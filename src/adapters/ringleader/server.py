@@ -119,6 +119,7 @@ class Server:
         with a failed or full disk (the node is then down until `revive`). After any other exit, the
         node has the role `exited` until a restart or start_server()."""
         signal.signal(signal.SIGTERM, self._stop)
+        os.sync()  # what the adapter has set up must survive a power loss
         if not self.autostart:
             write_lines(_EXIT_FILE, ["exited"])
             _EXITED.set()

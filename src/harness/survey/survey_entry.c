@@ -433,6 +433,7 @@ static void note_caveats(struct results *results, const struct campaign_run *run
         text_append(&note, verdict_caveat(&run->result.verdict));
 
     text_append_char(&note, '\n');
+    power_losses_describe_caveat(&system_state(&run->result.details)->power, &note);
     if (system_setup(&run->spec.header)->has_app)
         app_report_describe_caveats(&system_state(&run->result.details)->app, &note);
     else

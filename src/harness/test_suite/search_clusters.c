@@ -299,9 +299,10 @@ static void count_anomalies(int64_t *total, const struct run_result *result) {
     total[TOTAL_APP_OUTAGE_US] = time_max(total[TOTAL_APP_OUTAGE_US], system->app.worst.length_us);
 }
 
-static void note_unchecked_jobs(struct results *results, const struct run_result *result) {
+static void note_caveats(struct results *results, const struct run_result *result) {
     const struct system_state *system = system_state(&result->details);
     struct text caveat = text_local(NOTES_BYTES);
+    power_losses_describe_caveat(&system->power, &caveat);
     if (system->app.is_present)
         app_report_describe_caveats(&system->app, &caveat);
     else
@@ -327,7 +328,7 @@ static void handle_seed(struct cluster_search *self, struct campaign_run *run) {
     if (verdict->exit == EXIT_PASS) {
         results->totals[TOTAL_CLUSTERS_PASSED]++;
         results->totals[TOTAL_CLUSTERS_NOT_REJOINED] += trial_of(run)->has_lost_node;
-        note_unchecked_jobs(results, &run->result);
+        note_caveats(results, &run->result);
     } else {
         count_inconclusive(results, run);
     }

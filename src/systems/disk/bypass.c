@@ -1,96 +1,156 @@
-/* Scans the descriptors and mappings of processes in /proc. */
+/* Reads the mappings, programs and io_uring queues of processes in /proc. */
 #include "systems/disk/bypass.h"
 
 #ifdef __linux__
 #include <dirent.h>
-#include <limits.h>
-#include <stdio.h>
+#include <elf.h>
+#include <linux/io_uring.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "core/base/macros.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "runtime/program/procfs.h"
-#include "runtime/threads/sys.h"
+#include "systems/disk/operations.h"
 
-#define IO_URING "anon_inode:[io_uring]"
-
-struct proc_path {
-    char data[40];
-};
-
-static struct proc_path path_of(pid_t pid, const char *name) {
-    struct proc_path path;
-    ENSURE(text_format_exact(path.data, sizeof path.data, "/proc/%d/%s", (int)pid, name));
-    return path;
+static FILE *open_of(pid_t pid, const char *name) {
+    char path[64];
+    ENSURE(text_format_exact(path, sizeof path, "/proc/%d/%s", (int)pid, name));
+    return fopen(path, "re");
 }
 
-/* Returns the number of seccomp filters of a process, or -1 before Linux 5.9. */
-static long count_filters(pid_t pid) {
-    static const char key[] = "\nSeccomp_filters:";
-    char status[4096];
-    const char *at = sys_read_file(path_of(pid, "status").data, status, sizeof status)
-                         ? strstr(status, key)
-                         : NULL;
-    return at != NULL ? strtol(at + strlen(key), NULL, 10) : -1;
+bool bypass_has_own_proc(void) {
+    char link[16] = "";
+    return readlink("/proc/self", link, sizeof link - 1) > 0 && strtol(link, NULL, 10) == getpid();
 }
 
-static bool has_io_uring(pid_t pid) {
-    DIR *fds = opendir(path_of(pid, "fd").data);
-    if (fds == NULL)
+/* ---- mappings ---- */
+
+/* A line of the file `maps` is "BEGIN-END rw-s OFFSET DEVICE INODE PATH". */
+static bool parse_mapping(char *line, const char *dir, struct shared_mapping *out) {
+    char *rest;
+    line[strcspn(line, "\n")] = '\0';
+    out->begin = strtoull(line, &rest, 16);
+    out->end = strtoull(rest + (*rest == '-'), &rest, 16);
+    out->path = strchr(rest, '/');
+    if (out->path == NULL || out->path < rest + strlen(" rw-s"))
         return false;
 
-    bool found = false;
-    for (const struct dirent *entry; !found && (entry = readdir(fds)) != NULL;) {
-        char target[sizeof IO_URING] = "";
-        found = readlinkat(dirfd(fds), entry->d_name, target, sizeof target - 1) > 0 &&
-                text_equal(target, IO_URING);
-    }
-
-    closedir(fds);
-    return found;
+    out->is_writable = rest[2] == 'w';
+    return rest[4] == 's' && disk_dir_contains(dir, out->path);
 }
 
-/* A line of the file `maps` is "RANGE rw-s OFFSET DEVICE INODE PATH".  A deleted file stores
- * nothing. */
-static bool has_shared_mapping(pid_t pid, const char *dir) {
-    FILE *maps = fopen(path_of(pid, "maps").data, "re");
+static bool visit_mappings_of(pid_t pid, const char *dir,
+                              void (*visit)(void *context, const struct shared_mapping *mapping),
+                              void *context) {
+    FILE *maps = open_of(pid, "maps");
     if (maps == NULL)
         return false;
 
-    bool found = false;
-    for (char line[PATH_MAX + 128], mode[5]; !found && fgets(line, sizeof line, maps) != NULL;) {
-        const char *path = strchr(line, '/');
-        found = path != NULL && sscanf(line, "%*s %4s", mode) == 1 && mode[1] == 'w' &&
-                mode[3] == 's' && text_starts_with(path, dir) && path[strlen(dir)] == '/' &&
-                strstr(path, " (deleted)\n") == NULL;
+    struct shared_mapping mapping;
+    for (char line[PATH_MAX + 128]; fgets(line, sizeof line, maps) != NULL;) {
+        if (parse_mapping(line, dir, &mapping))
+            visit(context, &mapping);
     }
 
     (void)fclose(maps);
+    return true;
+}
+
+bool bypass_visit_mappings(pid_t pid, const char *dir,
+                           void (*visit)(void *context, const struct shared_mapping *mapping),
+                           void *context) {
+    if (pid != 0)
+        return visit_mappings_of(pid, dir, visit, context);
+
+    DIR *proc = opendir("/proc");
+    if (proc == NULL)
+        return false;
+
+    for (struct procfs_process seen; procfs_read_next(proc, &seen);)
+        (void)visit_mappings_of(seen.pid, dir, visit, context);
+    closedir(proc);
+    return true;
+}
+
+/* ---- programs ---- */
+
+static bool is_32_bit(pid_t pid) {
+    unsigned char ident[EI_NIDENT];
+    FILE *program = open_of(pid, "exe");
+    if (program == NULL)
+        return false;
+
+    const bool found = fread(ident, sizeof ident, 1, program) == 1 && ident[EI_CLASS] == ELFCLASS32;
+    (void)fclose(program);
     return found;
 }
 
-struct disk_bypasses disk_find_bypasses(const char *dir) {
-    struct disk_bypasses found = {};
-    /* Our ID has one digit in the sandbox's /proc, and more in the machine's, which would list
-     * processes that are not the node's. */
-    char own_pid[2];
-    DIR *proc = readlink("/proc/self", own_pid, sizeof own_pid) == 1 ? opendir("/proc") : NULL;
+bool bypass_has_32_bit_process(void) {
+    DIR *proc = opendir("/proc");
     if (proc == NULL)
-        return found;
+        return false;
 
-    /* The clients and the state command lack the filter of disk_intercept(), as we do. */
-    const long own_filters = count_filters(getpid());
-    for (struct procfs_process seen; procfs_read_next(proc, &seen);) {
-        if (own_filters >= 0 && count_filters(seen.pid) <= own_filters)
-            continue;
-
-        found.io_urings += has_io_uring(seen.pid);
-        found.mappings += has_shared_mapping(seen.pid, dir);
-    }
-
+    bool found = false;
+    for (struct procfs_process seen; !found && procfs_read_next(proc, &seen);)
+        found = is_32_bit(seen.pid);
     closedir(proc);
     return found;
+}
+
+/* ---- io_uring ---- */
+
+/* Since Linux 6.0, a ring's `fdinfo` has a line "3: opcode:FSYNC, fd:7, flags:0, ..." for each
+ * waiting request.  Returns false unless it is one of these, on an ordinary descriptor. */
+static bool parse_request(const char *at_opcode, enum ring_request_kind *kind, int *fd) {
+    static const struct {
+        const char *opcode;
+        enum ring_request_kind kind;
+    } known[] = {
+        { "EPOLL,", RING_POLLS }, /* libuv, and so Node.js, batches epoll_ctl() in a ring */
+        { "READ,", RING_READS },    { "READV,", RING_READS }, { "WRITE,", RING_WRITES },
+        { "WRITEV,", RING_WRITES }, { "FSYNC,", RING_SYNCS },
+    };
+    const char *at_fd = strstr(at_opcode, " fd:"), *at_flags = strstr(at_opcode, " flags:");
+    if (at_fd == NULL || at_flags == NULL ||
+        (strtoul(at_flags + strlen(" flags:"), NULL, 16) & IOSQE_FIXED_FILE) != 0)
+        return false;
+
+    *fd = (int)strtol(at_fd + strlen(" fd:"), NULL, 10);
+    for (size_t i = 0; i < COUNT_OF(known); i++) {
+        *kind = known[i].kind;
+        if (text_starts_with(at_opcode + strlen("opcode:"), known[i].opcode))
+            return true;
+    }
+
+    return false;
+}
+
+long bypass_visit_ring_requests(pid_t thread, int ring_fd,
+                                void (*visit)(void *context, enum ring_request_kind kind, int fd),
+                                void *context) {
+    char name[32];
+    ENSURE(text_format_exact(name, sizeof name, "fdinfo/%d", ring_fd));
+    FILE *info = open_of(thread, name);
+    if (info == NULL)
+        return -1;
+
+    long count = 0;
+    for (char line[512]; count >= 0 && fgets(line, sizeof line, info) != NULL;) {
+        const char *at_opcode = strstr(line, "opcode:");
+        enum ring_request_kind kind;
+        int fd;
+        if (at_opcode == NULL)
+            continue;
+
+        count = parse_request(at_opcode, &kind, &fd) ? count + 1 : -1;
+        if (count > 0)
+            visit(context, kind, fd);
+    }
+
+    (void)fclose(info);
+    return count;
 }
 #endif

@@ -19,8 +19,9 @@
  * instance of MEMBER_VERB_WRITE for one number.  If it is acknowledged, the report is
  * `fresh-client-served`.
  *
- * Other requests are freeze, thaw, shutdown, disk and clock.  Other reports are client-exits, note,
- * warning and error.  The external client has only MEMBER_VERB_AGENT, MEMBER_VERB_WRITE and
+ * Other requests are freeze, thaw, shutdown, disk, sync, clock and power-loss, which is answered on
+ * stdin with a struct member_last_report.  Other reports are client-exits, note, warning and
+ * error.  The external client has only MEMBER_VERB_AGENT, MEMBER_VERB_WRITE and
  * MEMBER_VERB_LOOKUP.
  *
  * An instance of the user's service has only MEMBER_VERB_START, which starts on the request `begin`
@@ -96,8 +97,6 @@ const char *const member_pattern_variables[] = { "RINGLEADER_WORKS", "RINGLEADER
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
-#include <linux/seccomp.h>
-#include <sys/ioctl.h>
 
 #define TICK_US (50 * US_PER_MS)
 #define VERB_RESTART_DELAY_US                                                                      \
@@ -125,7 +124,6 @@ struct member_process {
     struct process ringleader; /* our stdin; only its pipe and buffer */
     struct verb_process verbs[MEMBER_VERB_COUNT];
     struct disk disk;
-    bool intercepts_disk; /* for disk faults, and to time the lines of `output` */
     struct member_clock clock;
     struct fence_socket fencing;
     int64_t now_us;
@@ -157,10 +155,11 @@ struct member_process {
 };
 
 /* Poll slots: each verb's stdout (the slot of MEMBER_VERB_START holds the disk listener), each
- * verb's stderr, our stdin, and the output of an instance. */
+ * verb's stderr, our stdin, the disk's guests, and the output of an instance. */
 enum {
     WATCH_ERRORS = MEMBER_VERB_COUNT,
     WATCH_STDIN = WATCH_ERRORS + MEMBER_VERB_COUNT,
+    WATCH_GUESTS,
     WATCH_OUTPUT,
     WATCH_COUNT = WATCH_OUTPUT + INSTANCE_STREAMS
 };
@@ -213,12 +212,14 @@ static pid_t spawn_verb(struct member_process *self, enum member_verb kind, int 
 
     /* The service sends us its disk listener.  All its output goes to its log. */
     if (kind == MEMBER_VERB_START) {
-        (void)sandbox_send_fd(in, self->intercepts_disk ? disk_intercept() : -1);
+        (void)sandbox_send_fd(in, listener_install());
         if (self->has_supervisor && dup2(in, STDIN_FILENO) >= 0)
             supervisor_main(self->supervised);
         in = -1;
         out = self->reads_output ? self->output.slave_fds[0] : STDERR_FILENO;
         errors = self->reads_output ? self->output.slave_fds[1] : STDERR_FILENO;
+    } else {
+        listener_join_as_guest();
     }
 
     sandbox_io_exec_shell(self->verbs[kind].command, NULL, in, out, errors);
@@ -251,7 +252,7 @@ static void start_verb(struct member_process *self, enum member_verb kind) {
     close(in[0]);
     close(out[1]);
     if (kind == MEMBER_VERB_START)
-        self->disk.listener_fd = sandbox_receive_fd(in[1]);
+        disk_attach_server(&self->disk, sandbox_receive_fd(in[1]));
     (void)fcntl(in[1], F_SETFL, O_NONBLOCK);
     (void)fcntl(out[0], F_SETFL, O_NONBLOCK);
     if (captures_stderr(kind)) {
@@ -617,6 +618,13 @@ static bool serve_verb(struct member_process *self, enum member_verb kind) {
     _exit(status);
 }
 
+[[noreturn]] static void lose_power(struct member_process *self) {
+    struct member_last_report report;
+    report.error = disk_lose_power(&self->disk, &report.loss);
+    (void)send(STDIN_FILENO, &report, sizeof report, MSG_NOSIGNAL);
+    _exit(0);
+}
+
 /* ---- service instances ---- */
 
 /* Kills the remaining processes of a service that has exited and schedules its restart, as a
@@ -779,6 +787,10 @@ static void on_request(struct member_process *self, const char *line) {
         if (self->verbs[MEMBER_VERB_START].pid == 0)
             power_off(0);
         (void)kill(-self->verbs[MEMBER_VERB_START].pid, SIGTERM);
+    } else if (text_equal(line, "power-loss")) {
+        lose_power(self);
+    } else if (text_equal(line, "sync")) {
+        page_cache_sync(&self->disk.cache);
     } else if (text_starts_with(line, SUPERVISOR_PREFIX)) {
         sandbox_io_write_line(self->verbs[MEMBER_VERB_START].io.stdin_fd, "", argument + 1);
     } else if (text_starts_with(line, FENCE_PREFIX)) {
@@ -832,7 +844,6 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
                 return;
         }
 
-        struct seccomp_notif call = {};
         /* An event other than POLLIN on the listener is a hang-up.  There is space for one more
          * call: serve() leaves the listener out while the array is full, and this loop ends as
          * soon as one is added. */
@@ -841,10 +852,12 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
                 sys_close(&disk->listener_fd); /* the service is gone */
                 fds[MEMBER_VERB_START].fd = -1;
             }
-        } else if (ioctl(disk->listener_fd, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0) {
-            self->output.written_us = sys_real_ns() / 1000;
-            disk_handle_call(disk, &call, self->now_us);
+        } else {
+            self->output.written_us = self->now_us;
+            disk_serve_server(disk, self->now_us);
         }
+        if (fds[WATCH_GUESTS].revents != 0)
+            disk_serve_guests(disk, self->now_us);
 
         for (int i = MEMBER_VERB_AGENT; i <= WATCH_STDIN; i++)
             has_input |= fds[i].revents != 0;
@@ -874,7 +887,8 @@ static bool serve_verbs(struct member_process *self, struct pollfd *fds) {
  * when ringleader closes our stdin. */
 [[noreturn]] static void serve(struct member_process *self) {
     struct pollfd fds[WATCH_COUNT] = { [WATCH_ERRORS + MEMBER_VERB_START] = { .fd = -1 },
-                                       [WATCH_STDIN] = { STDIN_FILENO, POLLIN, 0 } };
+                                       [WATCH_STDIN] = { STDIN_FILENO, POLLIN, 0 },
+                                       [WATCH_GUESTS] = { self->disk.guests.epoll_fd, POLLIN, 0 } };
     struct text line = text_local(200);
     for (int i = 0; i < INSTANCE_STREAMS; i++)
         fds[WATCH_OUTPUT + i] =
@@ -1009,7 +1023,7 @@ static void mount_files(struct member_process *self, const char *dir, FILE *sock
 void member_main(void) {
     struct member_process self = {
         .ringleader = { .stdin_fd = -1, .stdout_fd = STDIN_FILENO },
-        .disk = { .listener_fd = -1 },
+        .disk = { .listener_fd = -1, .guests.epoll_fd = -1 },
     };
 
     const char *name = pop_variable(MEMBER_SELF_VARIABLE), *dir = getenv("RINGLEADER_DIR");
@@ -1036,10 +1050,9 @@ void member_main(void) {
 
     const bool as_root = pop_variable(MEMBER_ROOT_VARIABLE)[0] != '\0';
     const char *node_dir = getenv("NODE_DIR");
-    self.disk.dir = node_dir != NULL ? realpath(node_dir, NULL) : NULL;
     const bool is_external = text_equal(name, EXTERNAL_CLIENT_NAME);
     self.is_app = text_equal(name, APP_NAME);
-    if (name[0] == '\0' || self.disk.dir == NULL || nodes == 0 || dir == NULL ||
+    if (name[0] == '\0' || node_dir == NULL || nodes == 0 || dir == NULL ||
         (!self.is_app &&
          self.verbs[is_external ? MEMBER_VERB_WRITE : MEMBER_VERB_START].command == NULL))
         sandbox_io_fail("ringleader: ", MEMBER_ARGUMENT " is for internal use only");
@@ -1095,8 +1108,8 @@ void member_main(void) {
         prepare_app(&self, place);
     else
         prepare_instance(&self, place);
-    self.intercepts_disk =
-        pop_variable(MEMBER_RELIABLE_DISK_VARIABLE)[0] == '\0' || self.reads_output;
+    if (!self.is_app && !is_external)
+        disk_open(&self.disk, node_dir, dir, getenv("RINGLEADER_LOGS"));
     if (pop_variable(MEMBER_IS_ENTRY_VARIABLE)[0] != '\0')
         (void)sandbox_allow_localhost(); /* on failure, the instances report it */
 

@@ -17,6 +17,7 @@
 #include "runtime/session/control_socket.h"
 #include "runtime/threads/sys.h"
 #include "systems/clock/member_clock.h"
+#include "systems/disk/listeners.h"
 #include "systems/node/foreground.h"
 #include "systems/node/member.h"
 #include "systems/node/resolver.h"
@@ -233,6 +234,7 @@ static enum err run_in_node(pid_t cluster, pid_t member, uint8_t node, char *con
         return err_describe(info, ERR_UNSUPPORTED, "exec: cannot enter %s: %s", node_name(node),
                             strerror(errno));
     if (pid == 0) {
+        listener_join_as_guest();
         import_client_variables();
         foreground_exec(&foreground, command);
     }

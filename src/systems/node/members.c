@@ -4,9 +4,11 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
+#include <poll.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -195,6 +197,51 @@ void members_terminate(struct members *self, struct node_set targets) {
     for (uint8_t id = 0; id < self->node_count; id++) {
         if (set_has(targets, id))
             process_shut_down(&self->host->node[id].process, until_ns - sys_real_ns());
+    }
+}
+
+/* Returns 0 or an errno.  A member that has just exited by itself does not reply, and has kept its
+ * files. */
+static int await_power_loss(const struct process *member, struct power_loss *out) {
+    const int64_t until_ns = sys_real_ns() + PROCESS_EXIT_TIMEOUT_S * NS_PER_S;
+    struct pollfd reply = { member->stdin_fd, POLLIN, 0 };
+    while (reply.fd >= 0 && reply.revents == 0) {
+        if (sys_real_ns() >= until_ns)
+            return ETIMEDOUT;
+        (void)sys_poll(&reply, 1, until_ns - sys_real_ns());
+    }
+
+    struct member_last_report report;
+    if (reply.fd < 0 || recv(reply.fd, &report, sizeof report, 0) != (ssize_t)sizeof report)
+        report = (struct member_last_report){ .loss.untested = UNTESTED_UNSEEN };
+    *out = report.loss;
+    return report.error;
+}
+
+enum err members_cut_power(struct members *self, struct node_set targets,
+                           struct power_loss out[static NODES_MAX], struct err_info *info) {
+    /* Nobody reads its stdout any more, so it must not block there. */
+    for (struct node_set rest = targets; !set_is_empty(rest);) {
+        const uint8_t id = set_pop(&rest);
+        members_send(self, id, "power-loss");
+        sys_close(&self->host->node[id].process.stdout_fd);
+    }
+
+    for (struct node_set rest = targets; !set_is_empty(rest);) {
+        const uint8_t id = set_pop(&rest);
+        const int error = await_power_loss(&self->host->node[id].process, &out[id]);
+        if (error != 0)
+            return err_describe(info, ERR_WRITE, "cannot drop the unsynced writes of %s: %s",
+                                node_name(id), strerror(error));
+    }
+
+    return ERR_NONE;
+}
+
+void members_sync_disks(struct members *self) {
+    for (uint8_t id = 0; id < self->node_count; id++) {
+        if (self->host->sim.network.node[id].alive)
+            members_send(self, id, "sync");
     }
 }
 

@@ -19,6 +19,7 @@
 #include "systems/network/external_client.h"
 #include "systems/node/node_config.h"
 #include "systems/node/resolver.h"
+#include "systems/subject/trace/power_loss.h"
 #include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/writes.h"
 
@@ -76,6 +77,15 @@ void members_handle_node_down(struct members *self, uint8_t id);
 /* Terminates the processes of `targets`, which are already marked as down, in parallel.  Waits
  * until their sandboxes are empty, so call it without the lock. */
 void members_terminate(struct members *self, struct node_set targets);
+
+/* Makes `targets`, which are already marked as down, drop their unsynced writes in parallel, and
+ * sets out[id] for each.  Call without the lock, before members_terminate().  Fails with
+ * ERR_WRITE. */
+enum err members_cut_power(struct members *self, struct node_set targets,
+                           struct power_loss out[static NODES_MAX], struct err_info *info);
+
+/* Makes all that the running nodes have written so far durable. */
+void members_sync_disks(struct members *self);
 
 /* Terminates all processes and closes the host.  Removes their directories immediately, because
  * databases are large and many runs may share the launcher's directory. */

@@ -374,6 +374,14 @@ static void add_builtin_lines(struct panel *panel) {
     add_connectivity(panel);
 }
 
+static void add_loss(struct panel *panel) {
+    if (panel->loss.data[0] == '\0')
+        return;
+
+    panel_add_line(panel, STYLE_WARN, panel->loss.data);
+    panel_add_line(panel, STYLE_PLAIN, panel->loss_place.data);
+}
+
 static void add_program_lines(struct panel *panel) {
     /* add_report() shows faults such as a hung disk, and then needs the second line. */
     const bool shows_lease = panel->status == STATUS_LEADER &&
@@ -384,6 +392,7 @@ static void add_program_lines(struct panel *panel) {
     panel->detail_index = panel->line_count;
     if (shows_lease)
         add_vote(panel);
+    add_loss(panel);
     add_report(panel);
     if (panel->address.data[0] != '\0')
         add_address(panel);
@@ -398,12 +407,14 @@ static void build_lines(struct panel *panel) {
     if (tui->add_panel_lines != NULL)
         tui->add_panel_lines(panel);
 
-    if (tui->hides_election)
+    if (tui->hides_election) {
+        add_loss(panel);
         add_revive(panel);
-    else if (panel->scene->runs_programs)
+    } else if (panel->scene->runs_programs) {
         add_program_lines(panel);
-    else
+    } else {
         add_builtin_lines(panel);
+    }
 }
 
 struct panel panel_build(const struct scene *scene, uint8_t node, int cols) {

@@ -32,6 +32,7 @@ enum system_event_kind {
     SYSTEM_EVENT_MANAGER,
     SYSTEM_EVENT_SERVER,
     SYSTEM_EVENT_FENCE,
+    SYSTEM_EVENT_POWER_LOSS,
     SYSTEM_EVENT_SEARCHED,
     SYSTEM_EVENT_LOG,
     SYSTEM_EVENT_SETTING,
@@ -95,6 +96,7 @@ extern const char *const fence_action_names[FENCE_ACTION_COUNT];
  *     CLIENT_STUCK                the running client's last error
  *     LOG                         a struct logged_line
  *     APP_STATUS                  a struct app_status
+ *     POWER_LOSS                  a struct power_loss
  */
 struct system_event {
     union {

@@ -13,10 +13,11 @@
 struct event;
 
 /* X(symbol, name in a trace, noun, verb).  NODES_STOPPED through FENCINGS are derived from STOP,
- * PAUSE, START and FENCE events.  The others are reported by SYSTEM_EVENT_IMPACT.  *_MISSED count
- * what a disk fault cannot affect. */
+ * POWER_LOSS, PAUSE, START and FENCE events.  The others are reported by SYSTEM_EVENT_IMPACT.
+ * *_MISSED count what a disk fault cannot affect. */
 #define IMPACTS(X)                                                                                 \
     X(NODES_STOPPED, "nodes-stopped", "node", "stopped")                                           \
+    X(UNSYNCED_DROPPED, "unsynced-bytes-dropped", "unsynced byte", "dropped")                      \
     X(NODES_PAUSED, "nodes-paused", "node", "paused")                                              \
     X(DISKS_WIPED, "disks-wiped", "disk", "wiped")                                                 \
     X(FENCINGS, "fencings", "fencing", "done")                                                     \

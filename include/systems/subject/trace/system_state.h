@@ -19,6 +19,7 @@
 #include "systems/subject/trace/log_quotes.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/packet_rules.h"
+#include "systems/subject/trace/power_loss.h"
 #include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/tokens.h"
@@ -54,6 +55,7 @@ struct system_state {
     struct packet_rules packet_rules;
     bool had_firewall_rule;
     struct writes writes;
+    struct power_losses power;
     struct health health;
     struct stale_reads stale;
     struct log_search log_search;

@@ -220,6 +220,7 @@ static struct unchecked find_unchecked(const struct monitor *monitor, int64_t no
         out.custom = writes->stores_nothing ? &unchecked_no_data : &unchecked_not_read_back;
     }
 
+    write_checker_note_kept_data(monitor, PROPERTY_STORE_DURABILITY, &out);
     work_checker_find_unchecked(monitor, &out);
     return out;
 }

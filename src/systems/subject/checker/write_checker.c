@@ -275,6 +275,14 @@ static const struct custom_unchecked_reason no_lookup = {
     .forbids_pass = true,
 };
 
+void write_checker_note_kept_data(const struct monitor *monitor, enum property property,
+                                  struct unchecked *out) {
+    if (system_state(&monitor->state)->power.untested.untested != UNTESTED_NONE &&
+        header_checks_lost_writes(&monitor->header) && out->reason[property] == UNCHECKED_NONE &&
+        monitor->state.violation_counts[property] == 0)
+        out->reason[property] = UNCHECKED_UNSYNCED_KEPT;
+}
+
 static struct unchecked find_unchecked(const struct monitor *monitor, int64_t now_us) {
     const struct system_state *system = system_state(&monitor->state);
     const bool limits_stale = system_setup(&monitor->header)->max_stale_us > 0;
@@ -314,6 +322,7 @@ static struct unchecked find_unchecked(const struct monitor *monitor, int64_t no
         out.custom = &unchecked_no_data;
     }
 
+    write_checker_note_kept_data(monitor, PROPERTY_DURABILITY, &out);
     if (state_is_ready(&monitor->state))
         job_checker_find_unchecked(monitor, &out);
     work_checker_find_unchecked(monitor, &out);

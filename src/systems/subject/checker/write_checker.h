@@ -23,3 +23,8 @@ void write_checker_check_fresh_reads(struct monitor *monitor, const struct event
 int64_t write_checker_read_back_deadline_us(const struct monitor *monitor);
 
 extern const struct custom_unchecked_reason unchecked_not_read_back, unchecked_no_data;
+
+/* Marks a durability property as unchecked if a power loss has kept data that it might have
+ * destroyed.  A violation stands anyway. */
+void write_checker_note_kept_data(const struct monitor *monitor, enum property property,
+                                  struct unchecked *out);

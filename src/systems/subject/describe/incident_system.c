@@ -21,6 +21,7 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/operator_action.h"
 #include "systems/subject/trace/packet_filter.h"
+#include "systems/subject/trace/power_loss.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/system_commands.h"
 #include "systems/subject/trace/system_state.h"
@@ -83,6 +84,28 @@ static void add_exec(struct incident *self, const struct state *before, const st
         event->custom_text);
 }
 
+/* These steps belong to the incident of the power loss, and never begin one. */
+static void add_power_loss(struct incident *self, const struct state *before,
+                           const struct event *event) {
+    const struct power_loss loss = power_loss_of_event(event);
+    if (self->count > 0 && loss.lost_bytes > 0) {
+        struct incident_step step =
+            incident_step_make(before, SYSTEM_STEP_UNSYNCED_LOST, event->t_us, event->node);
+        step.amount = (int64_t)loss.lost_bytes;
+        step.repeat_count = loss.file_count;
+        incident_step_set_text(&step, loss.file);
+        incident_insert_step(self, step);
+    }
+
+    if (self->count > 0 && loss.untested != UNTESTED_NONE) {
+        struct incident_step step =
+            incident_step_make(before, SYSTEM_STEP_UNSYNCED_KEPT, event->t_us, event->node);
+        step.custom_flags = loss.untested;
+        incident_step_set_text(&step, loss.kept_file);
+        incident_insert_step(self, step);
+    }
+}
+
 static void add_reset(struct incident *self, const struct state *before,
                       const struct event *event) {
     const uint8_t one = event->command.from, other = event->command.to;
@@ -126,6 +149,8 @@ void system_incident_add_cause(struct incident *self, const struct state *before
         add_action(self, before, event);
     if (kind == SYSTEM_EVENT_FENCE)
         add_fence(self, before, event);
+    if (kind == SYSTEM_EVENT_POWER_LOSS)
+        add_power_loss(self, before, event);
     if (kind == SYSTEM_EVENT_EXEC)
         add_exec(self, before, event);
 }

@@ -7,6 +7,7 @@
 #include "core/base/text.h"
 #include "core/describe/incident.h"
 #include "core/describe/incident_text.h"
+#include "systems/subject/trace/power_loss.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/work_describe.h"
@@ -38,6 +39,30 @@ static void append_rule(const struct sentence *self) {
     text_appendf(self->out, sentence_is_brief(self) ? "%s %s: " : "%s is %s on ", self->step->text,
                  word);
     sentence_expand(self, "@");
+}
+
+/* ---- power losses ---- */
+
+static void append_unsynced_lost(const struct sentence *self) {
+    const struct incident_step *step = self->step;
+    struct power_loss loss = { .lost_bytes = (uint64_t)step->amount,
+                               .file_count = step->repeat_count };
+    text_copy(loss.file, sizeof loss.file, step->text);
+    if (sentence_is_full(self))
+        power_loss_describe_lost(&loss, step->node, self->out);
+    else
+        text_appendf(self->out, "%s lost %s%s", node_name(step->node),
+                     power_loss_size(loss.lost_bytes).data,
+                     sentence_is_brief(self) ? "" : " of unsynced data");
+}
+
+static void append_unsynced_kept(const struct sentence *self) {
+    struct power_loss loss = { .untested = self->step->custom_flags };
+    text_copy(loss.kept_file, sizeof loss.kept_file, self->step->text);
+    if (sentence_is_full(self))
+        power_loss_describe_kept(&loss, self->step->node, self->out);
+    else
+        sentence_expand(self, "$'s disk untested");
 }
 
 /* ---- client observations ---- */
@@ -207,6 +232,10 @@ const struct incident_step_info system_steps[] = {
                      .describe = append_rule },
     [ROW(UNBLOCK)] = { "unblocked", "·", INCIDENT_STYLE_FOLLOWER, INCIDENT_REPAIR_FLAGS,
                        .describe = append_rule },
+    [ROW(UNSYNCED_LOST)] = { "unsynced-lost", "✗", INCIDENT_STYLE_WARN, IS_CONTEXT,
+                             .describe = append_unsynced_lost },
+    [ROW(UNSYNCED_KEPT)] = { "unsynced-kept", "·", INCIDENT_STYLE_WARN, 0,
+                             .describe = append_unsynced_kept },
     [ROW(WRITES_LOST)] = { "writes-lost", "✗", INCIDENT_STYLE_BAD,
                            IS_DAMAGE | IS_CONTEXT | IS_HIGHLIGHTED | IS_WORST_DAMAGE,
                            .describe = append_lost },

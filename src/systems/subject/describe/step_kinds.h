@@ -24,6 +24,10 @@ enum {
     SYSTEM_STEP_RESET, /* uses `link` */
     SYSTEM_STEP_BLOCK, /* BLOCK and UNBLOCK: `text` describes the packets */
     SYSTEM_STEP_UNBLOCK,
+    /* These two have a struct power_loss: `amount` is lost_bytes, `repeat_count` file_count,
+     * `custom_flags` untested, and `text` the file. */
+    SYSTEM_STEP_UNSYNCED_LOST,
+    SYSTEM_STEP_UNSYNCED_KEPT,
     SYSTEM_STEP_WRITES_LOST, /* `amount` is the number of writes */
     /* Like WRITES_LOST, but for one of several leaders, each read back separately. */
     SYSTEM_STEP_MISSING_WRITES,

@@ -1,9 +1,12 @@
 /* Explains a failure from the topology and the roles. */
 #include "systems/subject/report/failure_report.h"
 
+#include <string.h>
+
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/trace/term.h"
+#include "systems/subject/checker/properties.h"
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/system_setup.h"
@@ -36,14 +39,41 @@ bool failure_report_could_not_fail_over(const struct finished_run *run) {
     return state->failure.was_all_down || (state->failure.had_no_majority && needs_majority(run));
 }
 
+/* Adds the clauses of the advice on syncing that `out` does not have yet.  No setting brings back
+ * a disk that was replaced. */
+static void advise_syncing(const struct finished_run *run, struct text *out) {
+    const struct system_state *state = run->private_state;
+    const struct failure_context *failure = &state->failure;
+    const char *advice = system_setup(run->header)->advice[ADVICE_LOST_ON_RESTART];
+    const bool has_lost_data = state->power.largest.lost_bytes > 0;
+    if (!(has_lost_data || failure->was_all_down) || failure->was_all_wiped ||
+        failure->had_restored_leader || failure->had_empty_leader)
+        return;
+    if (advice[0] == '\0' && has_lost_data)
+        advice = "make the server sync a write before it acknowledges it";
+
+    struct text applicable = text_local(ADAPTER_ADVICE_BYTES);
+    server_settings_filter_advice(&state->settings, advice, &applicable);
+    for (char *clause = applicable.data, *next; *clause != '\0'; clause = next) {
+        char *end = strstr(clause, "; ");
+        next = end != NULL ? end + strlen("; ") : clause + strlen(clause);
+        if (end != NULL)
+            *end = '\0';
+        if (strstr(out->data, clause) == NULL)
+            text_appendf(out, "%s%s", out->length > 0 ? "; " : "", clause);
+    }
+}
+
 void failure_report_advise(const struct finished_run *run, enum property violated,
                            struct text *out) {
     const struct system_state *state = run->private_state;
     const int left = set_count(state->failure.voters_left),
               voters = set_count(state->failure.voters);
-    (void)violated;
-    if (!failure_report_lacks_majority(run))
+    if (!failure_report_lacks_majority(run)) {
+        if (violated == PROPERTY_DURABILITY || violated == PROPERTY_STORE_DURABILITY)
+            advise_syncing(run, out);
         return;
+    }
 
     text_appendf(out, "only %d of %s%d voters %s left, which is no majority", left,
                  state->has_store ? "the store's " : "", voters, left == 1 ? "was" : "were");

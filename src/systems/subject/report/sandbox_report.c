@@ -13,8 +13,11 @@
 #include "report/phrases.h"
 #include "report/run_record.h"
 #include "report/sections.h"
+#include "report/timeline.h"
 #include "runtime/io/writer.h"
 #include "systems/subject/session/settings.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/power_loss.h"
 #include "systems/subject/trace/system_commands.h"
 #include "systems/subject/trace/system_setup.h"
 #include "systems/subject/report/configuration_report.h"
@@ -106,7 +109,13 @@ void sandbox_describe_command(const struct command *command, const struct comman
     }
 }
 
-bool sandbox_record_event(const struct run_record *record, const struct event *event) {
+bool sandbox_record_event(struct run_record *record, const struct event *event) {
+    if (system_event_kind(event) == SYSTEM_EVENT_POWER_LOSS) {
+        struct text label = text_local(400);
+        power_loss_describe_event(event, &label);
+        timeline_add_mark(&record->timeline, event->t_us, MARK_NOTE, label.data);
+    }
+
     /* If another node powered this one on, the start is not the effect of a `revive`. */
     return event->kind == EVENT_START && event->node < NODES_MAX &&
            system_state(&record->state)->node[event->node].is_powered_on_by_peer;

@@ -19,6 +19,6 @@ void sandbox_add_settings(struct document *document, const struct run_record *re
 void sandbox_describe_command(const struct command *command, const struct command_context *context,
                               struct text *out);
 /* Implements the shared part of record_event() of struct subject_report. */
-bool sandbox_record_event(const struct run_record *record, const struct event *event);
+bool sandbox_record_event(struct run_record *record, const struct event *event);
 /* Writes the JSON members "system", "timeouts" and "client", and the configuration. */
 void sandbox_write_setup(const struct finished_run *run, struct writer *out);

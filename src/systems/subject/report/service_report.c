@@ -279,6 +279,7 @@ static void describe_result(const struct finished_run *run, struct text *notes,
 
     tokens_describe_late(&state->tokens, work, notes);
     text_append(notes, state->tokens.late.number > 0 ? ".\n" : "");
+    power_losses_describe_caveat(&state->power, notes);
     service_report_describe_work(run, notes);
 }
 

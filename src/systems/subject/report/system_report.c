@@ -319,6 +319,7 @@ static void describe_result(const struct finished_run *run, struct text *notes,
     if (run->summary->counts_writes)
         describe_clients(run->summary, details != NULL, notes);
     app_report_describe_caveats(&state->app, notes);
+    power_losses_describe_caveat(&state->power, notes);
 
     if (state->has_work) {
         service_report_describe_work(run, notes);
@@ -405,10 +406,9 @@ static const char *choose_advice(const struct finished_run *run, enum property v
 static void describe_advice(const struct finished_run *run, enum property violated,
                             struct text *out) {
     const struct system_state *state = run->private_state;
-    if (failure_report_lacks_majority(run))
-        failure_report_advise(run, violated, out);
-    else
+    if (!failure_report_lacks_majority(run))
         server_settings_filter_advice(&state->settings, choose_advice(run, violated), out);
+    failure_report_advise(run, violated, out);
 }
 
 static void write_result(const struct finished_run *run, struct writer *out) {

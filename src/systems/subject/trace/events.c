@@ -17,6 +17,7 @@
 #include "systems/subject/trace/lag.h"
 #include "systems/subject/trace/log_quotes.h"
 #include "systems/subject/trace/log_search.h"
+#include "systems/subject/trace/power_loss.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/work_describe.h"
@@ -104,9 +105,12 @@ union event_layout {
             struct work_line line;
             struct app_status status;
             struct logged_line logged;
+            struct power_loss loss;
         };
     };
 };
+
+static_assert(offsetof(union event_layout, loss) == offsetof(struct event, custom_text));
 
 #define RECORD union event_layout
 #define NODE FIELD("node", NODE, event.node, ALWAYS)
@@ -314,6 +318,17 @@ const struct event_info system_events[] = {
                          FIELD("by", NODE, payload.fenced_by, ALWAYS),
                          WORD("action", payload.fence_action, fence_action_names, , ALWAYS)),
         .describe = describe_fence,
+    },
+    [SYSTEM_EVENT_POWER_LOSS] = {
+        .name = "power_loss",
+        .help = "a node that lost power dropped unsynced data, or kept data that was not tested",
+        .fields = FIELDS(NODE,
+                         NUMBER("lost_bytes", loss.lost_bytes, ALWAYS),
+                         NUMBER("files", loss.file_count, SET),
+                         FIELD("file", TEXT, loss.file, SET),
+                         WORD("untested", loss.untested, untested_writes_names, , SET),
+                         FIELD("kept_file", TEXT, loss.kept_file, SET)),
+        .describe = power_loss_describe_event,
     },
     [SYSTEM_EVENT_SEARCHED] = {
         .name = "searched",

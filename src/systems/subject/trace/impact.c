@@ -6,6 +6,7 @@
 #include "core/base/text.h"
 #include "core/trace/event.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/power_loss.h"
 
 const char *const impact_names[IMPACT_COUNT] = {
 #define X(symbol, name, ...) name,
@@ -49,6 +50,8 @@ void impacts_count_event(struct impacts *self, const struct event *event,
     self->count[IMPACT_DISKS_WIPED] += event->kind == EVENT_START && started_with_wiped_disk;
     self->count[IMPACT_FENCINGS] +=
         system_event_kind(event) == SYSTEM_EVENT_FENCE && payload->fence_action != FENCE_ON;
+    if (system_event_kind(event) == SYSTEM_EVENT_POWER_LOSS)
+        self->count[IMPACT_UNSYNCED_DROPPED] += power_loss_of_event(event).lost_bytes;
     if (system_event_kind(event) == SYSTEM_EVENT_IMPACT && payload->impact < IMPACT_COUNT)
         self->count[payload->impact] += payload->impact_count;
 }

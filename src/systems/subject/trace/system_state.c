@@ -214,6 +214,7 @@ static void fold_system(struct state *state, const struct event *event) {
     struct system_state *system = system_state(state);
     log_quotes_handle_event(state, event);
     writes_handle_event(&system->writes, event);
+    power_losses_handle_event(&system->power, event);
     health_handle_event(state, event);
     app_handle_event(state, event);
     last_call_handle_event(&system->last_call, event);

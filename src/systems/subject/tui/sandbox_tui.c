@@ -33,6 +33,7 @@ const struct glyph sandbox_glyphs[SYSTEM_EVENT_NONE] = {
     [SYSTEM_EVENT_EXIT] = { STYLE_WARN, "✖", 9, "exits" },
     [SYSTEM_EVENT_APP_EXIT] = { STYLE_WARN, "✖", 9, "app exits" },
     [SYSTEM_EVENT_FENCE] = { STYLE_WARN, "»", 8, "fence" },
+    [SYSTEM_EVENT_POWER_LOSS] = { STYLE_WARN, "✗", 7, "unsynced data" },
     [SYSTEM_EVENT_EXEC] = { STYLE_TITLE, "»", 8, "exec" },
     [SYSTEM_EVENT_SEARCHED] = { STYLE_TITLE, "»", 8, "log" },
     [SYSTEM_EVENT_ACTION] = { STYLE_TITLE, "»", 8, "action" },
@@ -52,6 +53,21 @@ void sandbox_add_access_status(const struct trace_header *header, struct strip *
     /* A recording has no application's host. */
     if (header->programs.has_app_host)
         strip_add(strip, 7, STYLE_DIM, "shell: ringleader exec app");
+}
+
+void sandbox_set_loss(struct panel *panel) {
+    const struct power_loss *loss = &system_state(panel->view->state)->power.latest[panel->node];
+    if (loss->lost_bytes > 0) {
+        const struct short_text size = power_loss_size(loss->lost_bytes);
+        panel->loss = short_format("lost %s unsynced", size.data);
+        if (text_columns(panel->loss.data) > panel->cols)
+            panel->loss = short_format("lost %s", size.data);
+        panel->loss_place = short_format("in %s", loss->file);
+    } else if (loss->untested != UNTESTED_NONE) {
+        panel->loss = short_format("disk untested");
+        panel->loss_place =
+            short_format("kept %s", loss->kept_file[0] != '\0' ? loss->kept_file : "all files");
+    }
 }
 
 /* ---- faults ---- */

@@ -8,10 +8,14 @@
 #include "tui/draw/appearance.h"
 #include "tui/draw/strip.h"
 #include "tui/pages/menu_faults.h"
+#include "tui/pages/panel_lines.h"
 #include "tui/subject_tui.h"
 
 /* Adds the published ports of a running cluster to the status line, and how to get a shell. */
 void sandbox_add_access_status(const struct trace_header *header, struct strip *strip);
+
+/* Shows in the panel of a down node what its power loss has dropped. */
+void sandbox_set_loss(struct panel *panel);
 
 /* These are members of struct subject_tui. */
 /* One element: the embedded assets/dashboard-help-systems.txt. */

@@ -253,6 +253,7 @@ static void add_panel_lines(struct panel *panel) {
     if (is_store(state, panel->node) && !panel->is_running)
         panel->role = "store";
 
+    sandbox_set_loss(panel);
     add_fault(panel);
     if (is_store(state, panel->node))
         add_store(panel);

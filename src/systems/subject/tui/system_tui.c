@@ -222,6 +222,7 @@ static void add_panel_lines(struct panel *panel) {
         panel_add_line(panel, STYLE_PLAIN, settings->version[panel->node]);
     panel->address = format_address(panel->view, panel->node);
     set_lag(panel);
+    sandbox_set_loss(panel);
 }
 
 static void describe_title(const struct trace_header *header, int cols, struct run_title *out) {
