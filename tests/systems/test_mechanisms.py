@@ -214,6 +214,19 @@ def test_a_disk_fails_fills_and_hangs(start):
     assert ask(cluster, "A", "B") == B
 
 
+def test_a_kill_drops_what_no_process_has_synced_and_a_crash_does_not(start):
+    cluster = start()
+    write = "cd $NODE_DIR; echo old > kept; echo old > lost; sync; echo new | tee -a kept >> lost"
+    for node in "BC":
+        cluster.on(node, "sh", "-c", write)
+        cluster.on(node, "sh", "-c", "sync $NODE_DIR/kept")
+
+    cluster.do("kill B; crash C; revive all; expect ready within 60s")
+    read = "sh", "-c", "cd $NODE_DIR; cat kept lost"
+    assert cluster.on("B", *read).split() == ["old", "new", "old"]
+    assert cluster.on("C", *read).split() == ["old", "new", "old", "new"]
+
+
 def test_a_disk_survives_a_restart_unless_it_is_restored_or_wiped(start):
     cluster = start()
     journal = "B", "sh", "-c", "cat $NODE_DIR/*"

@@ -3,6 +3,7 @@
 #include "harness/survey/survey_entry.h"
 
 #include <ctype.h>
+#include <string.h>
 
 #include "harness/survey/survey_advice.h"
 #include "harness/survey/survey_checks.h"
@@ -175,6 +176,32 @@ static void describe_versions(const struct campaign_run *run, struct text *out) 
 
     text_append(out, "at the end: ");
     versions_describe(system_state(&run->result.details)->settings.version, out);
+    text_append_char(out, '\n');
+}
+
+/* A start command that ends is no event of the server's log, so no quote has its last line. */
+static void describe_ended_nodes(const struct run_result *result, struct text *out) {
+    for (int i = 0; i < result->failure_count && i < RUN_FAILURES_MAX; i++) {
+        const struct event *event = &result->failures[i].event;
+        if (event->kind != EVENT_VIOLATION || event->property != PROPERTY_NODE_PROTOCOL)
+            continue;
+
+        const char *title_end = strstr(event->detail, ": ");
+        text_appendf(out, "%s\n", title_end != NULL ? title_end + strlen(": ") : event->detail);
+    }
+}
+
+/* Names the largest loss of unsynced data, if it may explain lost writes or a failed recovery. */
+static void describe_power_loss(const struct campaign_run *run, struct text *out) {
+    const struct survey_row *row = run->private_data;
+    const struct system_state *state = system_state(&run->result.details);
+    const bool may_explain = state->writes.lost > 0 ||
+                             run->result.property == PROPERTY_NODE_PROTOCOL ||
+                             row->phase[PHASE_RECOVERY].problem != PROBLEM_NONE;
+    if (state->power.largest.lost_bytes == 0 || !may_explain)
+        return;
+
+    power_loss_describe_lost(&state->power.largest, state->power.largest_node, out);
     text_append_char(out, '\n');
 }
 
@@ -367,6 +394,8 @@ static bool describe_run(const struct campaign_run *run, struct entry *entry,
         text_appendf(&advice->notes, "the shutdown of %s took over %s, and was forced\n",
                      short_names(row->targets).data, summary_time(SURVEY_SHUTDOWN_GRACE_US).data);
 
+    describe_ended_nodes(&run->result, &advice->notes);
+    describe_power_loss(run, &advice->notes);
     summary_describe_client_anomalies(&entry->store_summary, "in the store, ", &advice->notes);
     const bool has_app_finding =
         !survey_row_tests_service(row) && describe_system(run, entry, advice);

@@ -27,13 +27,17 @@
 #define REPORT_EVERY_US (50 * US_PER_MS)
 #define BYPASS_SCAN_EVERY_US US_PER_S
 
-static const char *real_dir(const char *path) {
+static const char *dir_in(const char *variable) {
+    const char *path = getenv(variable);
     return path != NULL ? realpath(path, NULL) : NULL;
 }
 
-void disk_open(struct disk *self, const char *node_dir, const char *run_dir, const char *log_dir) {
-    const struct page_cache_dirs dirs = { real_dir(node_dir), real_dir("."), real_dir(run_dir),
-                                          real_dir(log_dir) };
+void disk_open(struct disk *self) {
+    const struct page_cache_dirs dirs = { .node = dir_in("NODE_DIR"),
+                                          .shared = dir_in("SHARED_DIR"),
+                                          .current = realpath(".", NULL),
+                                          .run = dir_in("RINGLEADER_DIR"),
+                                          .logs = dir_in("RINGLEADER_LOGS") };
     if (dirs.node == NULL || !guests_open(&self->guests))
         sandbox_io_fail("cannot set up the node's disk: ", strerror(errno));
     page_cache_init(&self->cache, dirs);

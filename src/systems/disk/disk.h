@@ -38,9 +38,9 @@ struct disk {
     int64_t next_bypass_scan_us; /* see bypass.h */
 };
 
-/* Call in the sandbox, before any process starts there.  The directories are those of
- * page_cache_dirs, but may have links.  Exits on failure. */
-void disk_open(struct disk *self, const char *node_dir, const char *run_dir, const char *log_dir);
+/* Call in the sandbox, before any process starts there.  Takes the directories from the
+ * environment.  Exits on failure. */
+void disk_open(struct disk *self);
 
 /* Takes the listener of a server that has just been started, or -1 if it has none. */
 void disk_attach_server(struct disk *self, int listener_fd);

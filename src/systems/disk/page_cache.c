@@ -10,6 +10,7 @@
 #include <fcntl.h>
 #include <linux/io_uring.h>
 #include <stdlib.h>
+#include <sys/mman.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -73,9 +74,16 @@ static bool is_in(const char *dir, const char *path) {
     return dir != NULL && disk_dir_contains(dir, path);
 }
 
+/* The current directory may be a parent of the sandbox's own /tmp and /dev. */
+static bool outlives_node(const struct observation *self, const char *path) {
+    const struct page_cache_dirs *dirs = &self->cache->dirs;
+    return is_in(dirs->shared, path) ||
+           (self->status.st_dev == self->cache->current_device && is_in(dirs->current, path) &&
+            !is_in(dirs->run, path) && !is_in(dirs->logs, path));
+}
+
 /* Adds the file that was just looked up at `path`.  Returns NULL if it is of no concern. */
 static struct undo_file *add_file(struct observation *self, const char *path) {
-    const struct page_cache_dirs *dirs = &self->cache->dirs;
     char real[PATH_MAX];
     const int handle = open(path, O_PATH | O_CLOEXEC);
     if (handle < 0) {
@@ -85,11 +93,8 @@ static struct undo_file *add_file(struct observation *self, const char *path) {
 
     const bool is_found = disk_path_of(handle, real) && fstat(handle, &self->status) == 0 &&
                           S_ISREG(self->status.st_mode);
-    const bool is_inside = is_found && is_in(dirs->node, real);
-    const bool is_outside = is_found && !is_inside && self->is_server &&
-                            self->status.st_dev == self->cache->current_device &&
-                            is_in(dirs->current, real) && !is_in(dirs->run, real) &&
-                            !is_in(dirs->logs, real);
+    const bool is_inside = is_found && is_in(self->cache->dirs.node, real);
+    const bool is_outside = is_found && self->is_server && outlives_node(self, real);
     const int fd = is_inside || is_outside ? disk_reopen(handle, O_RDONLY | O_NONBLOCK) : -1;
     close(handle);
     self->operation.is_access_denied |= is_inside && fd < 0;
@@ -282,6 +287,14 @@ static void pin(struct observation *self, struct undo_file *file, enum untested_
         page_cache_give_up(self->cache, reason);
 }
 
+/* MAP_SYNC probes for persistent memory, and fails elsewhere.  A mapping that it does create is
+ * found at the power loss. */
+static void on_map(struct observation *self) {
+    const uint64_t probe = MAP_SHARED_VALIDATE | MAP_SYNC;
+    if ((self->operation.flags & probe) != probe)
+        pin(self, file_of_operation(self), UNTESTED_MAPPING);
+}
+
 static void pin_if_writable(void *context, const struct shared_mapping *mapping) {
     if (mapping->is_writable)
         pin(context, file_at(context, mapping->path), UNTESTED_MAPPING);
@@ -362,7 +375,7 @@ static void on_operation(struct observation *self) {
         page_cache_sync(self->cache);
         break;
     case DISK_MAP:
-        pin(self, file_of_operation(self), UNTESTED_MAPPING);
+        on_map(self);
         break;
     case DISK_SUBMIT_TO_RING:
         on_ring_submission(self);

@@ -19,8 +19,8 @@
 /* All are borrowed, and from realpath(); all but `node` may be NULL. */
 struct page_cache_dirs {
     const char *node;
-    const char *current;    /* the user's files, where a server's writes are only reported */
-    const char *run, *logs; /* ours, even if they are in `current` */
+    const char *shared, *current; /* a server's writes there are kept, and reported */
+    const char *run, *logs;       /* our own files, even if they are in `current` */
 };
 
 /* Initialize with page_cache_init().  Must not be moved. */

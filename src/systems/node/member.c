@@ -1049,10 +1049,9 @@ void member_main(void) {
     self.has_supervisor = self.supervised.verb_command[0] != '\0';
 
     const bool as_root = pop_variable(MEMBER_ROOT_VARIABLE)[0] != '\0';
-    const char *node_dir = getenv("NODE_DIR");
     const bool is_external = text_equal(name, EXTERNAL_CLIENT_NAME);
     self.is_app = text_equal(name, APP_NAME);
-    if (name[0] == '\0' || node_dir == NULL || nodes == 0 || dir == NULL ||
+    if (name[0] == '\0' || getenv("NODE_DIR") == NULL || nodes == 0 || dir == NULL ||
         (!self.is_app &&
          self.verbs[is_external ? MEMBER_VERB_WRITE : MEMBER_VERB_START].command == NULL))
         sandbox_io_fail("ringleader: ", MEMBER_ARGUMENT " is for internal use only");
@@ -1109,7 +1108,7 @@ void member_main(void) {
     else
         prepare_instance(&self, place);
     if (!self.is_app && !is_external)
-        disk_open(&self.disk, node_dir, dir, getenv("RINGLEADER_LOGS"));
+        disk_open(&self.disk);
     if (pop_variable(MEMBER_IS_ENTRY_VARIABLE)[0] != '\0')
         (void)sandbox_allow_localhost(); /* on failure, the instances report it */
 

@@ -208,6 +208,14 @@ def described_by(event):
     return f"{description}: {event['line']}" if "line" in event else description
 
 
+def says_what_was_lost(text, event):
+    """The size is right at its printed precision, and the file is right if the text has one."""
+    size, unit, rest = re.fullmatch(r"[A-J] lost ([\d.]+) (bytes?|[KMG]B)(.*)", text).groups()
+    scale = 1000 ** ("bKMG".index(unit[0]))
+    return abs(float(size) * scale - event["lost_bytes"]) <= scale / 10 ** len(size.partition(".")[2]) / 2 and \
+        (", in " not in rest or f", in {event['file']}" in rest)
+
+
 # Each impact's text, and the commands of which one must precede it.
 IMPACTS = {
     "packets-dropped": (r"packets? dropped", "partition isolate cut unplug loss block"),
@@ -255,6 +263,8 @@ EVENTS = Sentences(
      lambda s, name, how, term, voted, span: s.is_a("start", name, term=term, voted=voted, revived=how != "starts") and
      (not span or matches_duration(span, s.left_us("vote_until_us")))),
     (r"([A-J] (?:fences|powers on) .*)", lambda s, text: s.event["event"] == "fence" and text == described_by(s.event)),
+    (r"([A-J] lost [\d.]+ (?:bytes?|[KMG]B) .*)", lambda s, text: s.is_a("power_loss", text[0]) and says_what_was_lost(text, s.event)),
+    (r"<node> kept .*, synced or not, .*", lambda s, name: s.is_a("power_loss", name) and "untested" in s.event),
     (r"<node> is down", lambda s, name: s.is_a("stop", name)),
     (r"<node> is paused", lambda s, name: s.is_a("pause", name)),
     (r"<node> resumes", lambda s, name: s.is_a("resume", name)),

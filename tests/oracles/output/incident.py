@@ -7,7 +7,7 @@ right kind, and that every cause and election has a line.
 import json
 import re
 
-from events import described_by
+from events import described_by, says_what_was_lost
 from metrics import Metrics
 from runs import ringleader, screen
 from cluster import FOREVER, offset_us, window
@@ -254,6 +254,17 @@ def has_an_action(line):
 def switches_the_power(line):
     return describes(line, "fence") or any(line.text == described_by(event).replace("itself", event["node"]).partition(" (")[0]
                                           for event in line.events("fence"))
+
+
+@sentence("NODE lost [\\d.]+ (?:bytes?|[KMG]B).*", based_on="power_loss")
+def loses_unsynced_data(line):
+    return any(says_what_was_lost(line.text, event) for event in line.events("power_loss", node=line.node))
+
+
+@sentence("NODE kept .*", "NODE's disk untested", based_on="power_loss")
+def keeps_untested_data(line):
+    return any("untested" in event and ("kept" not in line.text or event.get("kept_file", "all its files") in line.text)
+               for event in line.events("power_loss", node=line.node))
 
 
 def describes_component(line, which):

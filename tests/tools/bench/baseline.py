@@ -11,25 +11,13 @@ import tempfile
 import time
 from pathlib import Path
 
+from earlier import build_commit
 from footprint import Footprint
 
 CURRENT = Path(os.environ.get("RINGLEADER", "build/ringleader")).resolve()
 BASELINE = "06ee028e2"
 WORKER = Path("assets/services/worker.py").resolve()
 ROW = re.compile(r"  (\S+) .*  (PASS|FAIL|SKIP|INCONCLUSIVE)$")
-
-
-def build_baseline():
-    """Returns the program of that commit, built with its default flags."""
-    directory = Path(f"build/baseline-{BASELINE}").resolve()
-    if not (directory / "Makefile").exists():
-        archive = subprocess.check_output(["git", "archive", BASELINE])
-        directory.mkdir(parents=True, exist_ok=True)
-        subprocess.run(["tar", "-x"], input=archive, cwd=directory, check=True)
-
-    environment = {name: os.environ[name] for name in ("PATH", "HOME", "CC") if name in os.environ}
-    subprocess.check_output(["make", f"-j{os.cpu_count()}"], cwd=directory, env=environment)
-    return directory / "build/ringleader"
 
 
 class Survey:
@@ -126,7 +114,7 @@ def events(baseline):
 
 def main():
     parts = {part.__name__: part for part in (events, footprint, etcd, lock, redis)}
-    baseline = build_baseline()
+    baseline = build_commit(BASELINE)
     for name, part in parts.items():
         if name in os.environ.get("PARTS", name).split():
             part(baseline)
