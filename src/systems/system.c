@@ -599,6 +599,9 @@ static void terminate(struct system *self, struct node_set down, struct node_set
 
     while (!set_is_empty(unpowered)) {
         const uint8_t id = set_pop(&unpowered);
+        /* No check relies on what an instance of a service has stored. */
+        if (!set_has(header_system_nodes(&self->host.header), id))
+            losses[id].untested = UNTESTED_NONE;
         if (losses[id].lost_bytes == 0 && losses[id].untested == UNTESTED_NONE)
             continue;
 

@@ -10,7 +10,7 @@ import pytest
 from lib import A_LEADS, FAIL, INCONCLUSIVE, PASS, ROOT, wait_for
 from live import live_cluster
 
-LEDGER = "tests/data/systems/ledger.py"
+LOGBOOK = "tests/data/systems/logbook.py"
 RESPONDER = str(ROOT / "tests/data/systems/responder.py")
 
 
@@ -28,7 +28,7 @@ def outage(fault):
     [("fsync", "kill", PASS), ("buffered", "kill", FAIL), ("buffered", "crash", PASS)],
 )
 def test_only_a_kill_loses_writes_and_only_unsynced_ones(cli, mode, fault, verdict):
-    run = cli.run(f"--require durability -n 2 -- {LEDGER} {mode}", outage(fault))
+    run = cli.run(f"--require durability -n 2 -- {LOGBOOK} {mode}", outage(fault))
 
     assert run["exit"] == verdict, run["reason"]
     if verdict == FAIL:
@@ -39,7 +39,7 @@ def test_only_a_kill_loses_writes_and_only_unsynced_ones(cli, mode, fault, verdi
 
 @pytest.mark.parametrize(("mode", "untested"), [("mmap", "mmap"), ("shared", "outside")])
 def test_data_that_is_kept_in_doubt_is_not_called_durable(cli, mode, untested):
-    run = cli.run(f"--require durability -n 2 -- {LEDGER} {mode}", outage("kill"))
+    run = cli.run(f"--require durability -n 2 -- {LOGBOOK} {mode}", outage("kill"))
     (loss,) = run.events("power_loss")
 
     assert run["exit"] == INCONCLUSIVE, run["reason"]
@@ -48,14 +48,14 @@ def test_data_that_is_kept_in_doubt_is_not_called_durable(cli, mode, untested):
 
 
 def test_a_survey_says_what_it_has_not_tested(cli):
-    done = cli(f"survey --only kill-all -q -n 2 -- {LEDGER} mmap")
+    done = cli(f"survey --only kill-all -q -n 2 -- {LOGBOOK} mmap")
 
     assert done.returncode == PASS
     assert "Durability was not tested in full" in done.stdout
 
 
 def test_a_server_that_cannot_start_again_fails_with_its_log_line(cli):
-    done = cli(f"survey --only kill-all -q -n 2 -- {LEDGER} indexed")
+    done = cli(f"survey --only kill-all -q -n 2 -- {LOGBOOK} indexed")
 
     assert done.returncode == FAIL
     assert "FATAL: the index is ahead of the entries" in " ".join(done.stdout.split())

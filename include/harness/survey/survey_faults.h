@@ -24,6 +24,9 @@ void survey_fault_format_injection(const struct fault_template *self, struct fau
                                    struct text *out);
 /* Returns the statements that repair the fault, or "". */
 const char *survey_fault_repair(const struct fault_template *self);
+/* Returns true if the row may inject a disk fault or cut a node's power, as a forced shutdown does.
+ */
+bool survey_fault_affects_disks(const struct fault_template *self);
 /* Returns the key under which a system's definition file lists the operator procedures for this
  * fault.  is_rolling selects the part of the row in which the nodes restart one by one. */
 const char *survey_fault_procedure_key(const struct fault_template *self,

@@ -59,6 +59,8 @@ extern const char *const member_pattern_variables[WORK_ENDS + 1];
 #define MEMBER_HOST_PORTS_VARIABLE "RINGLEADER_HOST_PORTS"
 /* If set, the member's commands run as user 0. */
 #define MEMBER_ROOT_VARIABLE "RINGLEADER_ROOT"
+/* If set, the member expects no disk fault and no power loss. */
+#define MEMBER_RELIABLE_DISK_VARIABLE "RINGLEADER_RELIABLE_DISK"
 /* The list of known_secrets_list(). */
 #define MEMBER_SECRETS_VARIABLE "RINGLEADER_SECRETS"
 /* Lists the commands that the user supplied instead of an adapter.  Each item is a name from

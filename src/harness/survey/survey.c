@@ -55,11 +55,12 @@ static void plan_run(struct survey *self, const struct fault_template *fault,
     run->spec = request->spec;
     text_copy(run->spec.header.scenario, sizeof run->spec.header.scenario, run->name);
 
-    /* Only the rows that need it pay the cost of intercepting clock calls. */
+    /* Only the rows that need it pay the cost of intercepting clock calls or writes. */
     struct system_setup *setup = system_setup(&run->spec.header);
     const enum impact impact = fault->survey->expected_impact;
     setup->movable_clocks = impact == IMPACT_CLOCKS_STEPPED || request->virtualizes_clocks;
     setup->movable_addresses |= fault->survey->moves_address;
+    setup->has_reliable_disks = !survey_fault_affects_disks(fault) && !setup->has_fencing;
 
     run->priority = (int)fault->survey->priority;
     if (run->order.part > 0 && (int)run->order.part == self->shared->link_count) {

@@ -65,6 +65,13 @@ const char *survey_fault_repair(const struct fault_template *self) {
     return self->repair != NULL ? self->repair : base_template_of(self)->repair;
 }
 
+bool survey_fault_affects_disks(const struct fault_template *self) {
+    const enum impact impact = self->survey->expected_impact;
+    return impact == IMPACT_NODES_STOPPED || impact == IMPACT_DISK_OPS_DELAYED ||
+           impact == IMPACT_DISK_OPS_FAILED ||
+           strstr(base_template_of(self)->inject, "kill ") != NULL;
+}
+
 const char *survey_fault_procedure_key(const struct fault_template *self,
                                        const struct trace_header *header, bool is_rolling) {
     switch (self->survey->sequence) {

@@ -32,13 +32,13 @@ static const char *dir_in(const char *variable) {
     return path != NULL ? realpath(path, NULL) : NULL;
 }
 
-void disk_open(struct disk *self) {
+void disk_open(struct disk *self, bool takes_guests) {
     const struct page_cache_dirs dirs = { .node = dir_in("NODE_DIR"),
                                           .shared = dir_in("SHARED_DIR"),
                                           .current = realpath(".", NULL),
                                           .run = dir_in("RINGLEADER_DIR"),
                                           .logs = dir_in("RINGLEADER_LOGS") };
-    if (dirs.node == NULL || !guests_open(&self->guests))
+    if (dirs.node == NULL || (takes_guests && !guests_open(&self->guests)))
         sandbox_io_fail("cannot set up the node's disk: ", strerror(errno));
     page_cache_init(&self->cache, dirs);
 }

@@ -40,7 +40,7 @@ struct disk {
 
 /* Call in the sandbox, before any process starts there.  Takes the directories from the
  * environment.  Exits on failure. */
-void disk_open(struct disk *self);
+void disk_open(struct disk *self, bool takes_guests);
 
 /* Takes the listener of a server that has just been started, or -1 if it has none. */
 void disk_attach_server(struct disk *self, int listener_fd);

@@ -7,6 +7,7 @@
 #include <sys/epoll.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
+#include <sys/syscall.h>
 #include <sys/un.h>
 #include <unistd.h>
 
@@ -31,6 +32,12 @@ int listener_install(void) {
         (void)ioctl(fd, SET_FLAGS, SYNC_WAKE_UP);
 
     return fd;
+}
+
+void listener_skip_sync(void) {
+    struct syscall_filter filter = {};
+    syscall_filter_add(&filter, SCMP_ACT_ERRNO(0), SYS_sync, NULL, 0);
+    (void)syscall_filter_install(&filter, 0, 0);
 }
 
 bool listener_receive(int listener_fd, struct seccomp_notif *out) {

@@ -13,6 +13,9 @@
 
 /* Installs the filter, and returns the listener or -1. */
 int listener_install(void);
+/* The alternative for a process that is not intercepted: its sync() does nothing, instead of
+ * writing back the files of the whole machine. */
+void listener_skip_sync(void);
 
 /* Returns false if the caller has died meanwhile.  Requires POLLIN on the listener. */
 bool listener_receive(int listener_fd, struct seccomp_notif *out);

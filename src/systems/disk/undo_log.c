@@ -254,8 +254,12 @@ static bool undo_records(const struct undo_file *file, int fd, uint64_t size, st
 
 static void copy_name(const struct undo_file *file, char out[static POWER_LOSS_NAME_BYTES]) {
     char path[PATH_MAX];
-    const char *slash = disk_path_of(file->fd, path) ? strrchr(path, '/') : NULL;
-    text_copy(out, POWER_LOSS_NAME_BYTES, slash != NULL ? slash + 1 : path);
+    char *slash = disk_path_of(file->fd, path) ? strrchr(path, '/') : NULL;
+    char *name = slash != NULL ? slash + 1 : path;
+    char *mark = strstr(name, " (deleted)"); /* it lives on under another name */
+    if (mark != NULL)
+        *mark = '\0';
+    text_copy(out, POWER_LOSS_NAME_BYTES, name);
 }
 
 /* Returns the bytes that the file loses, and sets *error on failure. */

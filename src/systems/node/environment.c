@@ -154,6 +154,7 @@ static void append_run_variables(const struct trace_header *header, const char *
     environment_append(out, "RINGLEADER_LOGS", setup->log_dir);
     environment_append(out, "TIMEOUTS", setup->timeouts);
     environment_append(out, MEMBER_MOVABLE_VARIABLE, setup->movable_addresses ? "yes" : "no");
+    environment_append(out, MEMBER_RELIABLE_DISK_VARIABLE, setup->has_reliable_disks ? "yes" : "");
     environment_append(out, MEMBER_SECRETS_VARIABLE, known_secrets_list());
     environment_append(out, "TMPDIR", "/run");
     environment_append(out, "PYTHONUNBUFFERED", "1");

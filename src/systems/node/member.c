@@ -124,6 +124,7 @@ struct member_process {
     struct process ringleader; /* our stdin; only its pipe and buffer */
     struct verb_process verbs[MEMBER_VERB_COUNT];
     struct disk disk;
+    bool intercepts_disk; /* for faults and power losses, and to time the lines of `output` */
     struct member_clock clock;
     struct fence_socket fencing;
     int64_t now_us;
@@ -207,12 +208,14 @@ static pid_t spawn_verb(struct member_process *self, enum member_verb kind, int 
         return pid;
 
     (void)setsid();
+    if (!self->intercepts_disk)
+        listener_skip_sync();
     if (self->is_user_verb[kind] && self->locks_cwd)
         mounts_make_cwd_writable_for_process();
 
     /* The service sends us its disk listener.  All its output goes to its log. */
     if (kind == MEMBER_VERB_START) {
-        (void)sandbox_send_fd(in, listener_install());
+        (void)sandbox_send_fd(in, self->intercepts_disk ? listener_install() : -1);
         if (self->has_supervisor && dup2(in, STDIN_FILENO) >= 0)
             supervisor_main(self->supervised);
         in = -1;
@@ -1107,8 +1110,10 @@ void member_main(void) {
         prepare_app(&self, place);
     else
         prepare_instance(&self, place);
+    self.intercepts_disk =
+        pop_variable(MEMBER_RELIABLE_DISK_VARIABLE)[0] == '\0' || self.reads_output;
     if (!self.is_app && !is_external)
-        disk_open(&self.disk);
+        disk_open(&self.disk, self.intercepts_disk);
     if (pop_variable(MEMBER_IS_ENTRY_VARIABLE)[0] != '\0')
         (void)sandbox_allow_localhost(); /* on failure, the instances report it */
 

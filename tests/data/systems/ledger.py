@@ -1,78 +1,97 @@
 #!/usr/bin/env python3
 # system: A ledger
-# ports: 7000=entries
+# leaders: many
+# kinds: arbiter proxy
 # failover: 1s
-"""A always leads, and appends each number that it receives to a file before it replies.
+# ports: 7000=ledger
+"""Every member that hears from a majority is a primary, and acknowledges a number once a majority has it.
 
-Its option says how: `fsync`, `buffered`, `mmap` (without msync), `shared` (buffered, in
-$SHARED_DIR), or `indexed` (buffered, with a synced index, and it does not start if they differ).
+The nodes exchange all their numbers, as the bits of one integer.  An arbiter does so too, but takes no
+writes.  A proxy has no ledger: its client writes to A.
+
+Options: `careless` members need no majority, and with `forgetful` they send only new numbers.
+`durable` members store their numbers.  A `wary` client refuses a ledger that lacks its last write.
 """
-
-import mmap
 import os
-import signal
 import socket
 import sys
 import time
-from pathlib import Path
 
-verb, mode = sys.argv[1], sys.argv[-1]
+verb, options = sys.argv[1], sys.argv[2:]
 if verb == "version":
-    print("Ledger 1.0")
-    sys.exit()
-
-leads = os.environ["NODE"] == "A"
-path = Path(os.environ["SHARED_DIR" if mode == "shared" else "NODE_DIR"], "entries")
-link = socket.socket(type=socket.SOCK_DGRAM)
-
-
-def entries():
-    return path.read_bytes().rstrip(b"\0")
+    sys.exit(print("Ledger 1.0"))
+node, kind, link = os.environ["NODE"], os.getenv("KIND"), socket.socket(type=socket.SOCK_DGRAM)
+servers = os.environ["PEERS"].split() if node == "external" else ["A" if kind == "proxy" else node]
+needed = 0 if "careless" in options else 1  # other nodes; the tests have three that vote
 
 
 def serve():
-    file = os.open(path, os.O_RDWR | os.O_CREAT | os.O_APPEND)
-    index = os.open(path.with_name("index"), os.O_RDWR | os.O_CREAT | os.O_APPEND | os.O_DSYNC)
-    if os.fstat(index).st_size > os.fstat(file).st_size:
-        sys.exit("FATAL: the index is ahead of the entries")
-    if mode == "mmap":
-        os.truncate(file, 1 << 16)
-        mapped = mmap.mmap(file, 0)
-        mapped.seek(len(entries()))
-
+    heard_s, held, waiting, sent_s = {}, {}, {}, 0
+    disk = os.open(os.environ["NODE_DIR"] + "/numbers", os.O_RDWR | os.O_CREAT)
+    numbers = stored = int(os.read(disk, 9000) or "0", 16)
     link.bind(("", 7000))
+    link.settimeout(0.1)
     while True:
-        number, client = link.recvfrom(100)
-        if number == b"read":
-            link.sendto(entries(), client)
-            continue
+        try:
+            message, sender = link.recvfrom(9000)
+            word, value = message.split()
+        except OSError:
+            word = None
 
-        if mode == "mmap":
-            mapped.write(number)
-        else:
-            os.write(file, number)
-        if mode == "fsync":
-            os.fsync(file)
-        if mode == "indexed":
-            os.write(index, number)
-        link.sendto(number, client)
+        now_s, new_bits = time.monotonic(), 0
+        is_primary = sum(now_s - last_s < 1.5 for last_s in heard_s.values()) >= needed
+        if word == b"have":
+            heard_s[sender], held[sender] = now_s, int(value, 16)
+            numbers |= held[sender]
+        elif word == b"write" and is_primary:
+            new_bits, waiting[int(value)] = 1 << int(value), sender
+            numbers |= new_bits
+        elif word == b"state":
+            link.sendto(b"leader" if is_primary else b"non-primary", sender)
+        elif word == b"read":
+            link.sendto(b"%x" % numbers, sender)
+
+        if "durable" in options and numbers != stored:
+            stored = numbers
+            os.pwrite(disk, b"%x" % numbers, 0)
+        if new_bits or now_s > sent_s + 0.1:
+            sent_s = now_s
+            for peer in os.environ["PEERS"].split():
+                link.sendto(b"have %x" % (new_bits if "forgetful" in options else numbers), (peer, 7000))
+        for number in [number for number in waiting if sum(bits >> number & 1 for bits in held.values()) >= needed]:
+            link.sendto(b"%d" % number, waiting.pop(number))
 
 
-def request(text):
-    link.settimeout(0.5)
-    link.sendto(text, ("A", 7000))
-    return link.recv(1 << 16)
+def ask(request):
+    """Returns the server's reply, or None. Each request has its own socket, so a late reply is dropped."""
+    with socket.socket(type=socket.SOCK_DGRAM) as asking:
+        asking.settimeout(2)
+        try:
+            asking.connect((servers[0], 7000))
+            asking.send(request.encode())
+            return asking.recv(9000).decode()
+        except OSError:
+            servers.append(servers.pop(0))
+            return None
 
 
 if verb == "start":
-    serve() if leads else signal.pause()
+    time.sleep(1e6) if kind == "proxy" else serve()
 while verb == "state":
-    print("leader" if leads else "follower", "- A")
+    print(ask("state -") or "unknown" if kind == "member" else kind)
     time.sleep(0.2)
 if verb == "read":
-    print(request(b"read").decode())
-while verb == "write" and (number := sys.stdin.buffer.readline()):
-    try:
-        print("yes A" if request(number) == number else "unknown")
-    except OSError:
+    numbers = int(ask("read -"), 16)
+    sys.exit(print(*(number for number in range(numbers.bit_length()) if numbers >> number & 1), sep="\n"))
+last_bit = 0
+for number in sys.stdin:
+    numbers = ask("read -") if "wary" in options else "-1"
+    if not numbers:
+        print("no the ledger does not answer")
+    elif ~int(numbers, 16) & last_bit:
+        print("no the ledger has gone back")
+    elif ask(f"write {number}"):
+        last_bit = 1 << int(number)
+        print("yes")
+    else:
         print("unknown")

@@ -7,6 +7,7 @@ Select parts with PARTS='surveys rates load kill'. ROUNDS=N sets the number of r
 
 import os
 import re
+import shlex
 import subprocess
 import sys
 import tempfile
@@ -26,12 +27,12 @@ PGBENCH = "pgbench -qi -s 5 $DATABASE_URL && pgbench -c 4 -T 5 $DATABASE_URL"
 REDIS_BENCHMARK = "redis-benchmark -h $LEADER_HOST -t set -r 100000 -q"
 # What is measured, the system, the command, and the pattern of its rate.
 RATES = [
-    ("pgbench", "postgres", PGBENCH, r"tps = ([\d.]+)"),
-    ("pgbench with fsync=off", "postgres fsync=off", PGBENCH, r"tps = ([\d.]+)"),
+    ("pgbench", "--store postgres", PGBENCH, r"tps = ([\d.]+)"),
+    ("pgbench with fsync=off", "--store 'postgres fsync=off'", PGBENCH, r"tps = ([\d.]+)"),
     ("redis-benchmark", "redis", f"{REDIS_BENCHMARK} -n 100000", r"([\d.]+) requests per second"),
     (
         "redis-benchmark with appendonly and 4 clients",
-        "redis --appendonly yes",
+        "'redis --appendonly yes'",
         f"{REDIS_BENCHMARK} -n 20000 -c 4",
         r"([\d.]+) requests per second",
     ),
@@ -40,7 +41,7 @@ RATES = [
 
 def under_with(program, system, *command):
     with tempfile.TemporaryDirectory() as directory:
-        words = [program, "with", *system.split(), "--", *command]
+        words = [program, "with", *shlex.split(system), "--", *command]
         return subprocess.check_output(words, cwd=directory, text=True, stderr=subprocess.STDOUT)
 
 
@@ -120,7 +121,7 @@ def load():
 
 
 def kill():
-    print_inside("redis --timeouts short --appendonly yes --appendfsync no", "kill", "Redis")
+    print_inside("'redis --appendonly yes --appendfsync no' --timeouts short", "kill", "Redis")
     print_inside("etcd", "kill", "etcd")
 
 

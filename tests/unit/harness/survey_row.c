@@ -122,6 +122,23 @@ TEST(no_row_passes_if_nothing_works_after_its_fault) {
     }
 }
 
+TEST(the_disks_are_observed_in_each_row_that_may_need_it) {
+    const struct fault_template *fault;
+    for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
+        struct text statements = text_local(1000);
+        survey_fault_format_injection(fault, (struct fault_params){ .from = "A", .to = "B" },
+                                      &statements);
+        text_append(&statements, survey_fault_repair(fault));
+        FOR_EACH (word, "kill ", "shutdown ", "disk ") {
+            if (strstr(statements.data, word) != NULL && !survey_fault_affects_disks(fault))
+                fail_msg("%s has `%s`", fault->name, word);
+        }
+    }
+
+    begin_database();
+    assert_false(survey_fault_affects_disks(survey_fault_find("partition", &header)));
+}
+
 /* ---- deadlines ---- */
 
 TEST(a_missed_deadline_fails_only_if_it_is_not_a_guess) {

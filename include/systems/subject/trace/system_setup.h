@@ -164,6 +164,7 @@ struct system_setup {
     bool movable_addresses;
     /* Why the configuration cannot survive `readdress`, or "" if it can. */
     char fixed_addresses[160];
+    bool has_reliable_disks; /* the run plans no disk fault or power loss; not in the trace */
     /* The actions that accept a target node, and those that require one. */
     char optional_target_actions[ACTION_LIST_BYTES], required_target_actions[ACTION_LIST_BYTES];
     /* The actions that the `survey` command runs before and after a fault; see

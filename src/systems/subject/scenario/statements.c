@@ -172,6 +172,8 @@ static const char *unsupported_reason(const struct statement *statement,
 
     if (command->kind == COMMAND_CLOCK && !setup->movable_clocks)
         return "clock jumps need --set movable-clocks, or `:movable-clocks` in the dashboard";
+    if (command->kind == COMMAND_DISK && command_is_fault(command) && setup->has_reliable_disks)
+        return "this row of the survey was started without disk faults";
     if (command->kind == COMMAND_DRIFT)
         return "the clocks of a real system cannot drift; use `clock` to make one jump";
     if (command->kind == COMMAND_DISK && command->is_full && sizeof(void *) < sizeof(uint64_t))
