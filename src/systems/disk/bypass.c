@@ -1,9 +1,8 @@
-/* Reads the mappings, programs and io_uring queues of processes in /proc. */
+/* Reads the mappings and io_uring queues of processes in /proc. */
 #include "systems/disk/bypass.h"
 
 #ifdef __linux__
 #include <dirent.h>
-#include <elf.h>
 #include <linux/io_uring.h>
 #include <stdlib.h>
 #include <string.h>
@@ -73,31 +72,6 @@ bool bypass_visit_mappings(pid_t pid, const char *dir,
         (void)visit_mappings_of(seen.pid, dir, visit, context);
     closedir(proc);
     return true;
-}
-
-/* ---- programs ---- */
-
-static bool is_32_bit(pid_t pid) {
-    unsigned char ident[EI_NIDENT];
-    FILE *program = open_of(pid, "exe");
-    if (program == NULL)
-        return false;
-
-    const bool found = fread(ident, sizeof ident, 1, program) == 1 && ident[EI_CLASS] == ELFCLASS32;
-    (void)fclose(program);
-    return found;
-}
-
-bool bypass_has_32_bit_process(void) {
-    DIR *proc = opendir("/proc");
-    if (proc == NULL)
-        return false;
-
-    bool found = false;
-    for (struct procfs_process seen; !found && procfs_read_next(proc, &seen);)
-        found = is_32_bit(seen.pid);
-    closedir(proc);
-    return found;
 }
 
 /* ---- io_uring ---- */

@@ -24,9 +24,6 @@ bool bypass_visit_mappings(pid_t pid, const char *dir,
                            void (*visit)(void *context, const struct shared_mapping *mapping),
                            void *context);
 
-/* Returns true if a 32-bit program is running, whose system calls are not intercepted. */
-bool bypass_has_32_bit_process(void);
-
 enum ring_request_kind : uint8_t { RING_POLLS, RING_READS, RING_WRITES, RING_SYNCS };
 
 /* Calls `visit` for each request that waits in the submission queue of `thread`'s io_uring

@@ -55,7 +55,8 @@ void disk_attach_server(struct disk *self, int listener_fd) {
 static void allow(struct disk *self, int listener_fd, const struct seccomp_notif *call,
                   int64_t now_us) {
     page_cache_observe(&self->cache, call, listener_fd == self->listener_fd, now_us);
-    (void)listener_reply(listener_fd, call->id, call->data.nr == SYS_sync ? 0 : LISTENER_CONTINUE);
+    const bool is_sync = call->data.nr == SYS_sync && call->data.arch == seccomp_arch_native();
+    (void)listener_reply(listener_fd, call->id, is_sync ? 0 : LISTENER_CONTINUE);
 }
 
 static void fail(struct disk *self, const struct seccomp_notif *call, int error) {

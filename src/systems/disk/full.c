@@ -79,13 +79,10 @@ static bool write_needs_space(struct full_disk *self, const char *path) {
 /* Returns true if `path` would be a new entry on the disk.  Strips its last component. */
 static bool locate_new_on_disk(struct full_disk *self, char *path) {
     struct stat existing;
-    size_t length = strlen(path);
     if (lstat(path, &existing) == 0 || errno != ENOENT)
         return false;
 
     /* The path begins with /proc/, so there is a slash before its last name. */
-    while (path[length - 1] == '/')
-        path[--length] = '\0';
     char *slash = strrchr(path, '/');
     *slash = '\0';
     self->new_name = slash + 1;

@@ -22,7 +22,7 @@ enum { WAIT_KILLABLE = 1 << 5 };
 enum { SYNC_WAKE_UP = 1 };
 
 int listener_install(void) {
-    struct syscall_filter filter = {};
+    struct syscall_filter filter = { .includes_32_bit = true };
     disk_operation_add_rules(&filter);
 
     /* TSYNC_ESRCH has no effect here, but is rejected by kernels that cannot continue a call. */

@@ -5,6 +5,8 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/aio_abi.h>
+#include <linux/audit.h>
+#include <linux/openat2.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -16,6 +18,7 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "runtime/threads/sys.h"
+#include "systems/disk/caller_path.h"
 
 /* The members from `fd` to `new_path` are argument positions, from 1; 0 means absent. */
 static const struct disk_syscall {
@@ -152,8 +155,14 @@ static bool decode(struct disk_operation *self, int number) {
     self->size = argument_or(self, entry->size, 0);
     self->address = argument_or(self, entry->address, 0);
     self->has_path = entry->path != 0;
-    return !opens || !entry->is_indirect ||
-           disk_operation_read(self, self->flags, &self->flags, sizeof self->flags);
+    if (!opens || !entry->is_indirect)
+        return true;
+
+    struct open_how how = {};
+    const bool is_read = disk_operation_read(self, self->flags, &how, sizeof how);
+    self->flags = how.flags;
+    self->is_fd_root = (how.resolve & RESOLVE_IN_ROOT) != 0;
+    return is_read;
 }
 
 static int equivalent_syscall(uint16_t opcode) {
@@ -170,10 +179,16 @@ static int equivalent_syscall(uint16_t opcode) {
     }
 }
 
+bool disk_call_is_32_bit(const struct seccomp_notif *call) {
+    return (call->data.arch & __AUDIT_ARCH_64BIT) == 0;
+}
+
 bool disk_operation_at(const struct seccomp_notif *call, uint64_t index,
                        struct disk_operation *out) {
     const __u64 *args = call->data.args;
     *out = (struct disk_operation){ .thread = (pid_t)call->pid, .number = call->data.nr };
+    if (call->data.arch != seccomp_arch_native())
+        return false;
     if (call->data.nr != SYS_io_submit) {
         memcpy(out->arguments, args, sizeof out->arguments);
         return index == 0 && decode(out, call->data.nr);
@@ -203,10 +218,10 @@ static bool locate_path(struct disk_operation *self, int fd, uint64_t address,
     if (copy_memory(self, SYS_process_vm_readv, local, address) <= 0 || path[0] == '\0')
         return false;
 
-    if (path[0] == '/' || fd == AT_FDCWD)
-        return text_format_exact(out, PATH_MAX, "/proc/%d/%s/%s", self->thread,
-                                 path[0] == '/' ? "root" : "cwd", path);
-    return text_format_exact(out, PATH_MAX, "/proc/%d/fd/%d/%s", self->thread, fd, path);
+    const struct caller_path named = { self->thread, fd, path, self->is_fd_root,
+                                       .follows_last = self->action != DISK_RENAME &&
+                                                       self->action != DISK_CREATE };
+    return caller_path_resolve(&named, out);
 }
 
 bool disk_operation_locate(struct disk_operation *self, char out[static PATH_MAX]) {

@@ -42,6 +42,7 @@ struct disk_operation {
     bool is_access_denied; /* an attempt to inspect the caller was denied */
 
     const struct disk_syscall *syscall; /* private */
+    bool is_fd_root;                    /* private */
     uint64_t arguments[6];              /* private */
 };
 
@@ -55,6 +56,9 @@ struct disk_extent {
 
 /* Adds rules that notify the listener of every call that is a disk operation. */
 void disk_operation_add_rules(struct syscall_filter *filter);
+
+/* Returns true for a call of a 32-bit program, whose offsets are not decoded. */
+bool disk_call_is_32_bit(const struct seccomp_notif *call);
 
 /* Sets *out to the operation of `call` with this index, from 0.  Returns false if there is none, or
  * if the caller's memory cannot be read; out->is_access_denied is valid even then. */

@@ -389,6 +389,8 @@ void page_cache_observe(struct page_cache *self, const struct seccomp_notif *cal
                         int64_t now_us) {
     struct observation observation = { .cache = self, .is_server = is_server, .now_us = now_us };
     running_calls_end(&self->running, (pid_t)call->pid);
+    if (disk_call_is_32_bit(call))
+        page_cache_give_up(self, UNTESTED_32_BIT);
 
     bool has_more = true;
     for (uint64_t i = 0; has_more; i++) {
@@ -404,8 +406,6 @@ void page_cache_inspect_processes(struct page_cache *self, int64_t now_us) {
     undo_log_expire(&self->log, now_us);
     if (self->has_ring && !self->has_read_ring)
         page_cache_give_up(self, UNTESTED_IO_URING);
-    if (self->untested == UNTESTED_NONE && bypass_has_32_bit_process())
-        page_cache_give_up(self, UNTESTED_32_BIT);
 
     /* mprotect() can make a mapping writable, and is too frequent to intercept. */
     struct observation observation = { .cache = self, .now_us = now_us };

@@ -4,8 +4,10 @@
 #ifdef __linux__
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/fs.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include "core/base/require.h"
@@ -76,6 +78,22 @@ static bool is_deleted(const struct undo_file *file) {
     return fstat(file->fd, &status) == 0 && status.st_nlink == 0;
 }
 
+/* Makes room at a bound by dropping the files that nobody can read after a power loss.  A search
+ * that finds none is not repeated for a while, which keeps the cost of each change small. */
+static void drop_deleted(struct undo_log *self, const struct undo_file *spared) {
+    const int old_count = self->file_count;
+    if (self->searches_to_skip > 0) {
+        self->searches_to_skip--;
+        return;
+    }
+
+    for (int i = self->file_count - 1; i >= 0; i--) {
+        if (self->files[i] != spared && !self->files[i]->is_pinned && is_deleted(self->files[i]))
+            drop_file(self, i);
+    }
+    self->searches_to_skip = self->file_count == old_count ? self->file_count / 8 : 0;
+}
+
 void undo_log_expire(struct undo_log *self, int64_t now_us) {
     const int64_t since_us = now_us - WRITEBACK_AGE_S * US_PER_S;
     drop_oldest(self, since_us, LOG_BYTES);
@@ -117,6 +135,8 @@ static int least_needed_file(const struct undo_log *self) {
 }
 
 struct undo_file *undo_log_add(struct undo_log *self, int fd, const struct stat *status) {
+    if (self->file_count == UNDO_LOG_FILES)
+        drop_deleted(self, NULL);
     if (self->file_count == UNDO_LOG_FILES)
         drop_file(self, least_needed_file(self));
 
@@ -163,7 +183,11 @@ void undo_log_record(struct undo_log *self, struct undo_file *file, const struct
         return;
     }
 
-    drop_oldest(self, TIME_DISTANT_PAST, LOG_BYTES - sizeof *newest - bytes);
+    const size_t others_bytes = LOG_BYTES - sizeof *newest - bytes;
+    if (self->bytes > others_bytes)
+        drop_deleted(self, file);
+    drop_oldest(self, TIME_DISTANT_PAST, others_bytes);
+
     struct undo_record *record = xmalloc(sizeof *record + bytes);
     *record = (struct undo_record){ .file = file,
                                     .t_us = now_us,
@@ -220,15 +244,20 @@ static bool is_unchanged(int fd, const struct undo_record *record) {
     return true;
 }
 
+/* Adds the parts from `begin` on that are no holes. */
+static void add_data_ranges(int fd, off_t begin, struct buffer *ranges) {
+    for (off_t end;
+         (begin = lseek(fd, begin, SEEK_DATA)) >= 0 && (end = lseek(fd, begin, SEEK_HOLE)) > begin;
+         begin = end)
+        buffer_add(ranges, &(struct range){ (uint64_t)begin, (uint64_t)end }, sizeof(struct range));
+}
+
 /* Undoes a file's records through `fd`, and adds a struct range to *lost for each part that
  * changes.  Returns false with errno set on failure. */
-static bool undo_records(const struct undo_file *file, int fd, uint64_t size, struct buffer *lost) {
+static bool undo_records(const struct undo_file *file, int fd, struct buffer *lost) {
     const struct undo_record *oldest = TAILQ_FIRST(&file->records), *record;
     const uint64_t old_size = oldest->old_size;
-    if (size != old_size)
-        buffer_add(lost,
-                   &(struct range){ least(size, old_size), size > old_size ? size : old_size },
-                   sizeof(struct range));
+    add_data_ranges(fd, (off_t)old_size, lost);
 
     /* Each byte below old_size gets the value in the oldest record that has it, or was never
      * changed.  So the sizes in between do not matter. */
@@ -262,11 +291,17 @@ static void copy_name(const struct undo_file *file, char out[static POWER_LOSS_N
     text_copy(out, POWER_LOSS_NAME_BYTES, name);
 }
 
+/* `chattr +S` makes each write synchronous. */
+static bool has_sync_attribute(const struct undo_file *file) {
+    int attributes;
+    return ioctl(file->fd, FS_IOC_GETFLAGS, &attributes) == 0 && (attributes & FS_SYNC_FL) != 0;
+}
+
 /* Returns the bytes that the file loses, and sets *error on failure. */
 static uint64_t roll_back_file(const struct undo_file *file, struct power_loss *out, int *error) {
     struct stat status;
     if ((TAILQ_EMPTY(&file->records) && !file->is_pinned) || fstat(file->fd, &status) != 0 ||
-        status.st_nlink == 0)
+        status.st_nlink == 0 || has_sync_attribute(file))
         return 0;
 
     const bool is_known = (uint64_t)status.st_size >= file->least_bytes;
@@ -282,8 +317,9 @@ static uint64_t roll_back_file(const struct undo_file *file, struct power_loss *
     }
 
     struct buffer lost = {};
-    if (!undo_records(file, fd, (uint64_t)status.st_size, &lost))
+    if (!undo_records(file, fd, &lost))
         *error = errno;
+    (void)fchmod(fd, status.st_mode); /* a write clears the set-user-ID bit */
     const uint64_t bytes = covered_bytes(&lost);
     free(lost.data);
     close(fd);

@@ -40,13 +40,14 @@ struct undo_log {
     struct undo_records records; /* of all files, oldest first */
     size_t bytes;                /* of the records */
     int file_count, pinned_count;
+    int searches_to_skip;                    /* for deleted files */
     struct undo_file *files[UNDO_LOG_FILES]; /* owned */
 };
 
 void undo_log_init(struct undo_log *self);
 
 /* Returns NULL if the file has not been added, or has been dropped since.  The result is valid
- * until the next undo_log_add() or undo_log_expire(). */
+ * until the next undo_log_add(), undo_log_expire(), or undo_log_record() of another file. */
 struct undo_file *undo_log_find(struct undo_log *self, const struct stat *status);
 /* Adds the file that `fd` reads, and takes over `fd`. */
 struct undo_file *undo_log_add(struct undo_log *self, int fd, const struct stat *status);

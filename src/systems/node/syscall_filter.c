@@ -18,6 +18,10 @@ void syscall_filter_add(struct syscall_filter *self, uint32_t action, int number
     if (self->context == NULL) {
         self->context = seccomp_init(SCMP_ACT_ALLOW);
         self->error = -seccomp_attr_set(self->context, SCMP_FLTATR_ACT_BADARCH, SCMP_ACT_ALLOW);
+        if (self->includes_32_bit && seccomp_arch_native() == SCMP_ARCH_X86_64)
+            (void)seccomp_arch_add(self->context, SCMP_ARCH_X86);
+        if (self->includes_32_bit && seccomp_arch_native() == SCMP_ARCH_AARCH64)
+            (void)seccomp_arch_add(self->context, SCMP_ARCH_ARM);
     }
 
     if (self->error == 0)

@@ -1,7 +1,8 @@
 /* Builds and installs seccomp filters with libseccomp.  Linux only.
  *
  * A filter allows every call for which it has no rule.  System call numbers depend on the ABI, so
- * rules match only calls of ringleader's own ABI: on x86-64, neither i386 nor x32 calls.
+ * rules match only calls of ringleader's own ABI: on x86-64, neither i386 nor x32 calls.  See also
+ * `includes_32_bit`.
  */
 #pragma once
 
@@ -9,8 +10,10 @@
 #include <seccomp.h>
 #include <stdint.h>
 
-/* Initialize to zero. */
+/* Initialize to zero, except for `includes_32_bit`. */
 struct syscall_filter {
+    /* The rules also match the calls of the same names in the machine's 32-bit ABI. */
+    bool includes_32_bit;
     scmp_filter_ctx context; /* owned; NULL before the first rule */
     int error;               /* the first errno, or 0 */
 };

@@ -261,9 +261,9 @@ def loses_unsynced_data(line):
     return any(says_what_was_lost(line.text, event) for event in line.events("power_loss", node=line.node))
 
 
-@sentence("NODE kept .*", "NODE's disk untested", based_on="power_loss")
+@sentence("NODE kept .*", based_on="power_loss")
 def keeps_untested_data(line):
-    return any("untested" in event and ("kept" not in line.text or event.get("kept_file", "all its files") in line.text)
+    return any("untested" in event and ("because" not in line.text or event.get("kept_file", "all its files") in line.text)
                for event in line.events("power_loss", node=line.node))
 
 

@@ -57,6 +57,7 @@ static struct {
 
 [[noreturn]] static void work(int socket) {
     MUST(chdir(node.dir) == 0 && prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0);
+    MUST(dup2(open(".", O_PATH), 200) == 200);
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     (void)sandbox_send_fd(socket, listener_install());
 
@@ -113,13 +114,10 @@ static struct power_loss lose_power(void) {
     return loss;
 }
 
-/* This sees all processes of the machine, which may include a 32-bit program. */
+/* This is slow, since it sees all processes of the machine. */
 static struct power_loss inspect_and_lose_power(void) {
     page_cache_inspect_processes(&node.cache, node.now_us);
-    const struct power_loss loss = lose_power();
-    if (loss.untested == UNTESTED_32_BIT)
-        skip();
-    return loss;
+    return lose_power();
 }
 
 static int remove_entry(const char *path, const struct stat *status, int type, struct FTW *walk) {
@@ -198,6 +196,15 @@ static int open_name(int name, int flags) {
     const int fd = open(name_of(name).data, flags, 0600);
     MUST(fd >= 0);
     return fd;
+}
+
+/* Returns one of several paths that lead to the file, of which some hold only for this process. */
+static const char *path_of(const struct job *job, int name, char out[static PATH_MAX]) {
+    static const char *const prefixes[] = { "", "./", "/proc/self/cwd/", "/dev/fd/200/",
+                                            "/proc/thread-self/fd/200/" };
+    const char *prefix = prefixes[job->bytes % (sizeof prefixes / sizeof *prefixes)];
+    MUST(text_format_exact(out, PATH_MAX, "%s%s", prefix, name_of(name).data));
+    return out;
 }
 
 static const char *data_of(const struct job *job) {
@@ -294,7 +301,7 @@ static void change(const struct job *job) {
         MUST(ftruncate(fd, offset) == 0);
         break;
     case BY_TRUNCATE:
-        MUST(truncate(name_of(job->name).data, offset) == 0);
+        MUST(truncate(path_of(job, job->name, (char[PATH_MAX]){}), offset) == 0);
         break;
     case BY_ALLOCATION:
     case BY_HOLE: /* not every file system has these */
@@ -374,7 +381,8 @@ static void create(const struct job *job) {
 }
 
 static void rename_file(const struct job *job) {
-    MUST(rename(name_of(job->name).data, name_of(job->other).data) == 0);
+    char source[PATH_MAX], target[PATH_MAX];
+    MUST(rename(path_of(job, job->name, source), path_of(job, job->other, target)) == 0);
 }
 
 static void link_file(const struct job *job) {
@@ -469,6 +477,15 @@ static bool is_same(const struct content *one, const struct content *other) {
            (one->bytes <= 0 || memcmp(one->data, other->data, (size_t)one->bytes) == 0);
 }
 
+static bool has_other_data(const struct content *now, const struct content *durable) {
+    for (ssize_t at = 0; at < now->bytes; at++) {
+        if (now->data[at] != (at < durable->bytes ? durable->data[at] : '\0'))
+            return true;
+    }
+
+    return false;
+}
+
 TEST(each_file_returns_to_its_last_durable_content) {
     static struct model model;
     static struct content expected[NAMES], before, after;
@@ -488,7 +505,7 @@ TEST(each_file_returns_to_its_last_durable_content) {
             for (int name = 0; name < NAMES; name++) {
                 expected_content(&model, name, &expected[name]);
                 read_content(name, &before);
-                must_lose |= !is_same(&before, &expected[name]);
+                must_lose |= has_other_data(&before, &expected[name]);
             }
 
             const struct power_loss loss = lose_power();
@@ -592,6 +609,12 @@ TEST(each_lost_byte_counts_once_and_the_largest_loss_is_named) {
     assert_string_equal(loss.file, "file-0");
 }
 
+TEST(a_hole_is_no_lost_data) {
+    power_on();
+    run_job(0, (struct job){ change, .variant = BY_PWRITE, .offset = 1 << 30, .bytes = 100 });
+    assert_uint_in_range(lose_power().lost_bytes, 100, 1 << 21);
+}
+
 /* ---- bounds ---- */
 
 TEST(beyond_the_bound_on_files_the_oldest_count_as_written_back) {
@@ -602,6 +625,18 @@ TEST(beyond_the_bound_on_files_the_oldest_count_as_written_back) {
     assert_int_equal(lose_power().file_count, UNDO_LOG_FILES);
     assert_int_equal(bytes_of(9), 10);
     assert_int_equal(bytes_of(10), 0);
+}
+
+TEST(deleted_files_do_not_count_against_the_bound) {
+    power_on();
+    for (int name = 0; name < UNDO_LOG_FILES + 10; name++, node.now_us++) {
+        append(name, 10);
+        if (name > 0)
+            run_job(0, (struct job){ delete_file, .name = name });
+    }
+
+    assert_int_equal(lose_power().file_count, 1);
+    assert_int_equal(bytes_of(0), 0);
 }
 
 TEST(beyond_the_bound_on_memory_the_oldest_writes_count_as_written_back) {
@@ -644,6 +679,36 @@ TEST(a_file_with_a_writable_mapping_is_kept_and_reported) {
         assert_int_equal(bytes_of(1), 0);
     }
 }
+
+#ifdef __x86_64__
+static void sync_as_32_bit_program(const struct job *job) {
+    enum { I386_FSYNC = 118 };
+    const int fd = open_name(job->name, O_RDONLY);
+    const pid_t child = fork();
+    if (child == 0) {
+        long result = I386_FSYNC;
+        (void)signal(SIGSEGV, SIG_DFL);
+        __asm__ volatile("int $0x80" : "+a"(result) : "b"(fd) : "r8", "r9", "r10", "r11", "memory");
+        _exit(0);
+    }
+
+    int status;
+    MUST(waitpid(child, &status, 0) == child);
+    if (status != 0) /* a kernel without 32-bit support */
+        delete_file(job);
+}
+
+TEST(a_32_bit_program_keeps_all_files_even_after_its_exit) {
+    power_on();
+    append(0, 10);
+    run_job(1, (struct job){ sync_as_32_bit_program, .name = 0 });
+    if (bytes_of(0) < 0)
+        skip();
+
+    assert_int_equal(lose_power().untested, UNTESTED_32_BIT);
+    assert_int_equal(bytes_of(0), 10);
+}
+#endif
 
 static void probe_for_persistent_memory(const struct job *job) {
     void *data =

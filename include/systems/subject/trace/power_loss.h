@@ -8,14 +8,14 @@
 
 struct event;
 
-/* Why data was kept although it may not have been synced.  X(symbol, name in a trace, the kind of
- * writes).  Where several apply, the last is reported. */
+/* Why data was kept although it may not have been synced.  X(symbol, name in a trace, the
+ * cause).  Where several apply, the last is reported. */
 #define UNTESTED_WRITES(X)                                                                         \
     X(NONE, "none", "")                                                                            \
     X(OUTSIDE, "outside", "writes outside $NODE_DIR")                                              \
     X(MAPPING, "mmap", "writes through a shared mapping (mmap)")                                   \
-    X(IO_URING, "io_uring", "writes through io_uring")                                             \
-    X(32_BIT, "32-bit", "writes of a 32-bit program")                                              \
+    X(IO_URING, "io_uring", "its use of io_uring")                                                 \
+    X(32_BIT, "32-bit", "a 32-bit program")                                                        \
     X(UNSEEN, "unseen", "writes that ringleader could not observe")
 
 enum untested_writes : uint8_t {
@@ -54,7 +54,7 @@ void power_losses_handle_event(struct power_losses *self, const struct event *ev
 struct short_text power_loss_size(uint64_t bytes);
 /* Appends "A lost 12 KB that was not synced, in appendonly.aof". */
 void power_loss_describe_lost(const struct power_loss *self, uint8_t node, struct text *out);
-/* Appends "A kept ibdata1, synced or not, because of writes through io_uring". */
+/* Appends "A kept ibdata1, synced or not, because of its use of io_uring". */
 void power_loss_describe_kept(const struct power_loss *self, uint8_t node, struct text *out);
 void power_loss_describe_event(const struct event *event, struct text *out);
 /* Appends a line if some writes were not tested. */

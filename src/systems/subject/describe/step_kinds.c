@@ -62,7 +62,7 @@ static void append_unsynced_kept(const struct sentence *self) {
     if (sentence_is_full(self))
         power_loss_describe_kept(&loss, self->step->node, self->out);
     else
-        sentence_expand(self, "$'s disk untested");
+        sentence_expand(self, self->step->text[0] != '\0' ? "$ kept a file" : "$ kept all files");
 }
 
 /* ---- client observations ---- */

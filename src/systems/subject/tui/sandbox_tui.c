@@ -62,9 +62,11 @@ void sandbox_set_loss(struct panel *panel) {
         panel->loss = short_format("lost %s unsynced", size.data);
         if (text_columns(panel->loss.data) > panel->cols)
             panel->loss = short_format("lost %s", size.data);
-        panel->loss_place = short_format("in %s", loss->file);
+        panel->loss_place = loss->file_count > 1
+                                ? short_format("in %u files: %s", loss->file_count, loss->file)
+                                : short_format("in %s", loss->file);
     } else if (loss->untested != UNTESTED_NONE) {
-        panel->loss = short_format("disk untested");
+        panel->loss = short_format("untested: %s", untested_writes_names[loss->untested]);
         panel->loss_place =
             short_format("kept %s", loss->kept_file[0] != '\0' ? loss->kept_file : "all files");
     }
