@@ -97,9 +97,14 @@ def log_path(name: str) -> str:
 
 
 def write_lines(path: Path, lines: Iterable[object]) -> None:
-    """Replaces a file atomically, so a full disk or power loss leaves the old content."""
+    """Replaces a file atomically, so a full disk leaves the old content. The new content survives a
+    power loss."""
     staging = path.with_name(f"{path.name}.new")
-    staging.write_text("".join(f"{line}\n" for line in lines), "utf-8", "surrogateescape")
+    with staging.open("w", encoding="utf-8", errors="surrogateescape") as file:
+        file.writelines(f"{line}\n" for line in lines)
+        file.flush()
+        if not path.is_relative_to(RUN_DIR) and not path.exists():  # replacing a file syncs it
+            attempt(os.fsync, file.fileno())  # a failing disk is for the server to find
     staging.replace(path)
 
 

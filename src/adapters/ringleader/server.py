@@ -113,13 +113,14 @@ class Server:
         self._first_lines: list[str] = []
 
     def run(self) -> int:
-        """Runs the server until the node shuts down, and returns its exit status.
+        """Runs the server until the node shuts down, and returns its exit status. First syncs the
+        node's disk, so that what the adapter has set up survives a power loss.
 
         Returns early if the server exits before the node was ever ready (a configuration error), or
         with a failed or full disk (the node is then down until `revive`). After any other exit, the
         node has the role `exited` until a restart or start_server()."""
         signal.signal(signal.SIGTERM, self._stop)
-        os.sync()  # what the adapter has set up must survive a power loss
+        os.sync()
         if not self.autostart:
             write_lines(_EXIT_FILE, ["exited"])
             _EXITED.set()

@@ -308,6 +308,7 @@ class PostgresBase(System):
 
         with (staging / "postgresql.conf").open("a") as file:
             print(f"include '{SETTINGS_FILE}'", file=file)
+        os.sync()
         staging.rename(DATA)
 
     def server(self, parameters: Mapping[str, object]) -> Server:

@@ -112,6 +112,7 @@ class Mariadb(MysqlBase):
         shutil.rmtree(staging, ignore_errors=True)
         self.install_mariadb(staging)
         write_lines(TEMPLATE, [self._run_init(staging)] if self.init else [])
+        os.sync()
         staging.rename(DATA)
 
     def fixed_addresses(self) -> str:

@@ -477,6 +477,7 @@ class Etcd(System):
 
         stop_server()
         prepare_new_member(joining_flags(voters))
+        os.sync()
         restored.rename(DATA)
         start_server()
         return f"{NODE} starts from the snapshot"

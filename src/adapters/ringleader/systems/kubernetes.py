@@ -104,7 +104,7 @@ def run_api_server(overrides: Mapping[str, str]) -> int:
     flags = {
         "etcd-servers": "http://127.0.0.1:2379",
         "secure-port": API_PORT,
-        "cert-dir": "certs",
+        "cert-dir": RUN_DIR / "certs",  # on the disk, a power loss could leave them empty
         "advertise-address": IP,
         "service-cluster-ip-range": "10.96.0.0/24",
         "token-auth-file": "tokens",

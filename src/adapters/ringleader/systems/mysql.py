@@ -162,6 +162,7 @@ def create_empty_data() -> None:
     """Creates a data directory with only the accounts and the schema."""
     shutil.rmtree(DATA, ignore_errors=True)
     shutil.copytree(EMPTY_DATA, DATA, ignore=shutil.ignore_patterns("auto.cnf"))
+    os.sync()
 
 
 def start_new_group() -> None:

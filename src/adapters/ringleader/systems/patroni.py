@@ -10,6 +10,7 @@ import signal
 import threading
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from pathlib import Path
 from typing import Any
 
 from ringleader import Cost, Failed, Library, Option, Refused, Role, UsageError, action
@@ -158,6 +159,20 @@ def start_etcd(initial_members: Sequence[str], host: str) -> Process:
     wait_until(ETCD_JOIN_FLAGS.exists)
     ETCD_FAILED.clear()
     return spawn_etcd(initial_members, host, *ETCD_JOIN_FLAGS.read_text().split())
+
+
+def create_bin_dir() -> Path:
+    """Returns a directory with PostgreSQL's programs, whose pg_basebackup ends in the node's
+    instant sync(). With QUICK_COPY, a power loss would otherwise destroy a recent copy."""
+    original, directory = program("postgres").parent, RUN_DIR / "bin"
+    directory.mkdir()
+    for path in original.iterdir():
+        (directory / path.name).symlink_to(path)
+
+    wrapper = directory / "pg_basebackup"
+    write_lines(wrapper, ["#!/bin/sh", f'{shlex.quote(str(original / wrapper.name))} "$@" && sync'])
+    wrapper.chmod(0o755)
+    return directory
 
 
 def run_watchdog(pipe: int) -> None:
@@ -380,7 +395,7 @@ class Patroni(PostgresCluster):
         return {
             "listen": f"0.0.0.0:{PORT}",
             "connect_address": f"{self._own_host('postgresql')}:{PORT}",
-            "bin_dir": str(program("postgres").parent),
+            "bin_dir": str(create_bin_dir() if is_quick else program("postgres").parent),
             "data_dir": str(DATA),
             "pgpass": str(NODE_DIR / "pgpass"),
             "basebackup": as_flags(basebackup),

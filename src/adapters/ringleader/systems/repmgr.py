@@ -320,7 +320,7 @@ class Repmgr(PostgresCluster):
     def _conninfo(self, node: str) -> str:
         return str(psycopg2.extensions.make_dsn(host=node, **self.login))
 
-    def _configure(self) -> None:
+    def _write_file(self, **defaults: str) -> None:
         stop = command_line("pg_ctl", "stop", "-D", DATA, "-m", "fast")
         wait = f"until {command_line('pg_isready', '-qh', NODE, '-Upostgres')}; do sleep 0.1; done"
         start = f"touch {START_REQUESTED.path}; timeout 30 sh -c {shlex.quote(wait)}"
@@ -330,7 +330,6 @@ class Repmgr(PostgresCluster):
             "service_start_command": start,
             "service_stop_command": stop,
             "service_restart_command": f"{stop}; {start}",
-            "pg_basebackup_options": "--no-sync",
         }
         node_settings = {
             "node_id": self._id_of(NODE),
@@ -343,10 +342,12 @@ class Repmgr(PostgresCluster):
         }
         settings = {
             name: repmgr_line(*value) if isinstance(value, list) else value
-            for name, value in merge(commands, self.manager, node_settings).items()
+            for name, value in merge(commands, defaults, self.manager, node_settings).items()
         }
         write_settings(CONFIGURATION, settings)
 
+    def _configure(self) -> None:
+        self._write_file()
         if unknown := min(self.overrides.keys() - dump_settings(), default=None):
             raise UsageError(f"repmgr has no setting {unknown}: is it postgresql.{unknown}?")
 
@@ -394,7 +395,9 @@ class Repmgr(PostgresCluster):
             REPMGRD_REQUESTED.set()
         else:
             self._wait_for_turn()
+            self._write_file(pg_basebackup_options="--no-sync")  # Server.run() syncs this copy
             self._create_from(MEMBERS[0])
+            self._write_file()
 
         os.chdir("/")
         remote_shell.serve()
