@@ -75,7 +75,7 @@ class Advice:
     empty."""
 
     lost_writes: str = ""
-    lost_on_restart: str = ""  # writes were lost without a failover
+    lost_on_restart: str = ""  # writes were lost without a failover, or in a power loss
     lost_on_wipe: str = ""  # writes were lost after a node had led with a wiped disk
     split_brain: str = ""
     downtime: str = ""  # the dashboard shows each `setting` in it during a failover

@@ -9,7 +9,7 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any
 
-from ringleader import Client, Failed, Library, Option, Refused, System, UsageError, action
+from ringleader import Advice, Client, Failed, Library, Option, Refused, System, UsageError, action
 from ringleader.assignment import FileKind
 from ringleader.config import ConfigFile, Reason, Rules
 from ringleader.errors import attempt, wait_until
@@ -49,6 +49,7 @@ BAD_SETTING = (  # captures the name, not the value
     r"|(Unknown suffix) '.*' used for variable '([^']+)'|(Unknown (?:collation|character set))"
 )
 CONFIG_ERROR = rf"\[ERROR\] (?:\[\S+\] )*(?:(?:\S+: )?(?:{BAD_SETTING})|(.+))"
+FLUSH_AT_COMMIT = "innodb_flush_log_at_trx_commit"
 
 DATABASE = "test"  # for applications
 TABLE = "ringleader.writes"
@@ -172,6 +173,7 @@ class MysqlBase(System):
     server_pattern = f"--socket={SOCKET}"
     client_timeout_s = CLIENT_TIMEOUT_S
     has_lookup = True
+    advice = Advice(lost_on_restart=f"set `{FLUSH_AT_COMMIT}` to 1 [{FLUSH_AT_COMMIT}=0|2]")
 
     rules = Rules()  # in addition to the common rules
     # Maps a setting prefix to the system that it belongs to.
@@ -305,7 +307,7 @@ class MysqlBase(System):
 
     def _reported_names(self) -> list[str]:
         overridden = (line.name for line in as_lines(self.overrides))
-        return [*self.reported, "innodb_flush_log_at_trx_commit", *overridden]
+        return [*self.reported, FLUSH_AT_COMMIT, *overridden]
 
     def read_settings(self) -> Mapping[str, object]:
         return pick(dict(admin_query("show global variables")), self._reported_names())

@@ -190,6 +190,7 @@ class Etcd(System):
     cost = Cost(millicores=100, memory_mib=70, disk_mib=130)
     detector_timeout = "election-timeout pre-vote"
     advice = Advice(
+        lost_on_restart="remove `--unsafe-no-fsync` [unsafe-no-fsync!=false|0|]",
         downtime="for quicker elections, see `--election-timeout`; "
         "for fewer, see `--pre-vote` [pre-vote!=true]",
         no_majority="add a member",

@@ -9,7 +9,7 @@ from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
 
-from ringleader import Advice, Client, Cost, Failed, Refused, Role, UsageError, action
+from ringleader import Client, Cost, Failed, Refused, Role, UsageError, action
 from ringleader.addresses import find_fixed, own_host
 from ringleader.config import ConfigFile, Reason, Rules
 from ringleader.errors import attempt, wait_until
@@ -153,7 +153,8 @@ class Galera(MysqlCluster):
     is_thread_safe = True
     cost = Cost(millicores=60, memory_mib=160, disk_mib=60)
     detector_timeout = "evs.suspect_timeout"
-    advice = Advice(
+    advice = replace(
+        MysqlCluster.advice,
         downtime="to drop a silent member sooner, see `evs.suspect_timeout`",
         no_majority="add a member or an arbiter",
         app_blocked="Set timeouts for connecting and for reading.",

@@ -47,6 +47,7 @@ CONFIG = RUN_DIR / "mongod.conf"
 ROLES = {1: "candidate", 2: "follower", 5: "syncing", 7: "arbiter", 9: "rollback"}  # by myState
 # Matches the first non-JSON output line, or the reason in a logged error.
 CONFIG_ERROR = r'(?m)^([^{\n].+)|"s":"[EF]".*?"(?:errmsg|error|reason)":"((?:\\.|[^"\\])+)'
+USE_JOURNAL = "set the write concern's `j` with `journal=true`"
 
 SET_NAME = "replication.replSetName"
 SET_SETTINGS = (
@@ -162,9 +163,11 @@ class Mongodb(System):
     detector_timeout = "electionTimeoutMillis"
     advice = Advice(
         lost_writes="use the write concern `w=majority` [w!=majority|]; "
-        "use the write concern `w=majority` [w=] [defaultWriteConcern!=majority]; "
-        "see `journal=true` [journal!=true]",
-        lost_on_restart="see `journal=true` [journal!=true]",
+        "use the write concern `w=majority` [w=] [defaultWriteConcern!=majority]",
+        # Unless `j` is given, w=majority implies it.
+        lost_on_restart=f"{USE_JOURNAL} [journal=false]; "
+        f"{USE_JOURNAL} [journal=] [w!=majority|]; "
+        f"{USE_JOURNAL} [journal=] [w=] [defaultWriteConcern!=majority]",
         downtime="for a quicker failover, see `electionTimeoutMillis`",
         no_majority="add a member or an arbiter",
         app_blocked="Set timeoutMS or socketTimeoutMS.",

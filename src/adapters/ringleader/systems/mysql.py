@@ -4,10 +4,11 @@ import os
 import shutil
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import closing
+from dataclasses import replace
 from functools import partial
 from uuid import UUID
 
-from ringleader import Advice, Client, Cost, Failed, Option, Refused, Role, UsageError, action
+from ringleader import Client, Cost, Failed, Option, Refused, Role, UsageError, action
 from ringleader.client import PrimaryClient
 from ringleader.config import Reason, Rules
 from ringleader.errors import attempt, failures, wait_until
@@ -246,7 +247,10 @@ class Mysql(MysqlCluster):
     is_thread_safe = True
     cost = Cost(millicores=115, memory_mib=675, disk_mib=150)
     detector_timeout = EXPEL_TIMEOUT
-    advice = Advice(
+    advice = replace(
+        MysqlCluster.advice,
+        lost_on_restart=f"{MysqlCluster.advice.lost_on_restart}; "
+        "set `sync_binlog` to 1 [sync_binlog!=1|]",
         downtime=f"for a quicker failover, see `{EXPEL_TIMEOUT}`",
         no_majority="add a member",
         app_blocked="Set timeouts for connecting and for reading.",

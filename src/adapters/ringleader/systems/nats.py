@@ -7,8 +7,10 @@ import os
 import shutil
 import signal
 import socket
+import time
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import closing
+from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
@@ -46,7 +48,17 @@ from ringleader.membership import (
     spare_option,
 )
 from ringleader.network import Reconnector
-from ringleader.node import CLIENT_HOSTS, NODE, NODE_DIR, NODES, RUN_DIR, Marker, log, write_lines
+from ringleader.node import (
+    CLIENT_HOSTS,
+    NODE,
+    NODE_DIR,
+    NODES,
+    RUN_DIR,
+    SHARED_DIR,
+    Marker,
+    log,
+    write_lines,
+)
 from ringleader.process import run_program
 from ringleader.server import Server, server_pid
 from ringleader.settings import (
@@ -81,6 +93,7 @@ CONSUMER = {
 DURATIONS = ("ping_interval", "write_deadline", "jetstream.sync_interval")
 REPORTED = ("ping_interval", "ping_max", "jetstream.sync_interval")
 HAS_STREAM = Marker("has-stream")
+LAST_CONSUMER = SHARED_DIR / "last-consumer"  # touched whenever read_local() has deleted one
 CONFIG_ERROR = r"nats-server: (.*)|\[FTL\] (.*)"
 
 
@@ -198,7 +211,9 @@ class Nats(System):
     advice = Advice(
         lost_writes="see the stream's `num_replicas` [stream.num_replicas=1|2]; "
         "see the stream's `storage` [stream.storage!=file]",
-        lost_on_restart="see the stream's `storage` [stream.storage!=file]",
+        lost_on_restart="see the stream's `storage` [stream.storage!=file]; "
+        "set `sync_interval: always` [jetstream.sync_interval!=always|]; "
+        "set `sync_interval: always`, which needs NATS 2.10 or later [jetstream.sync_interval=]",
         lost_on_wipe="see the stream's `num_replicas` [stream.num_replicas=1|2]",
         no_majority="add a server, and give the stream an odd `num_replicas`",
         app_blocked="Shorten the client's ping interval, which detects a failed server. It is "
@@ -230,6 +245,8 @@ class Nats(System):
         self.logins = Logins(user_config)
         self.configuration = merge({"cluster": cluster}, user_config, *overrides)
         self._logged_errors: set[str] = set()
+        self._last_consumer_ns = 0
+        self._syncs_until_s = 0.0
 
         # By default, one route leads to this server itself: the first election counts the routes.
         self.seeds = relocate_seeds(self.config, SERVER_FILE, "cluster.routes", routes_of)
@@ -326,7 +343,18 @@ class Nats(System):
             raise Failed("the stream has no leader that knows all its replicas")
         return holders
 
+    def _sync_our_consumers(self) -> None:
+        """Syncs the metadata for a second after our consumers have changed it. They make NATS 2.9
+        replace it with an unsynced snapshot, and a power loss would then take the whole stream."""
+        if (changed_ns := LAST_CONSUMER.stat().st_mtime_ns) != self._last_consumer_ns:
+            self._last_consumer_ns, self._syncs_until_s = changed_ns, time.monotonic() + 1
+        if time.monotonic() < self._syncs_until_s:
+            for path in filter(Path.is_file, NODE_DIR.glob("jetstream/*/_js_/_meta_/**/*")):
+                with path.open("rb") as file:
+                    os.fsync(file.fileno())
+
     def role(self) -> Role:
+        attempt(self._sync_our_consumers)
         return role_under(meta_leader()) if self.leader == "meta" else self._stream_role()
 
     def holds_data(self) -> bool:
@@ -347,6 +375,7 @@ class Nats(System):
                 is_here = consumer.get("cluster", {}).get("leader") == NODE
                 messages = session.pull(name, count) if is_here and count else []
                 session.request(f"$JS.API.CONSUMER.DELETE.{STREAM}.{name}", {})
+                LAST_CONSUMER.touch()
                 if is_here:
                     return [message for message in messages if isinstance(message, int)]
         raise Failed("NATS places no consumer on this server")

@@ -283,6 +283,7 @@ class ZooKeeper(System):
     cost = Cost(millicores=110, memory_mib=115, disk_mib=1)
     detector_timeout = "tickTime syncLimit"
     advice = Advice(
+        lost_on_restart="turn on `forceSync` [forceSync=no]",
         downtime="for a quicker failover, see `tickTime` and `syncLimit`",
         no_majority="add a member",
         app_blocked="Give the client a shorter session timeout.",
