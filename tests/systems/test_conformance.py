@@ -53,6 +53,20 @@ class Restore:
 
 
 @dataclass(frozen=True)
+class Blackout:
+    """What happens when all nodes lose power."""
+
+    durable: str = ""  # the settings with which the system's manual promises to lose nothing
+    # Settings that acknowledge a write long before it is synced, or None if there are none.
+    lax: str | None = None
+    # If they only put the sync off for a moment, the row may lose nothing. Then the disks are slowed
+    # down before the power loss, and these lines bring the cluster back.
+    repair: str = ""
+    advice: str = ""  # the setting that the advice then names
+    untested: str | None = None  # why the server's files are kept, synced or not
+
+
+@dataclass(frozen=True)
 class Adapter:
     comparison: str
     cannot_fail_over: Cluster  # added to `healthy`; the cluster must still start and serve clients
@@ -63,7 +77,8 @@ class Adapter:
     # The row `reschedule`: PASS, a pattern for the reason of a true failure, or None if it is skipped.
     reschedule: int | str | None = None
     restore: Restore = Restore()
-    known_defect: str | None = None  # a pattern for a true failure that only some runs show
+    blackout: Blackout = Blackout()
+    known_defect: str | None = None  # a pattern for the reason or log of a true failure in some runs
 
 
 # The problems that the servers of a busy machine rightly log.
@@ -85,6 +100,11 @@ SENTINEL = Adapter(
         may_split=True,  # if it restarts too slowly for that, it is a second master for a while
     ),
     reschedule=PASS,
+    blackout=Blackout(
+        durable="--appendonly yes --appendfsync always",
+        lax="--appendonly yes --appendfsync no",
+        advice="appendfsync",
+    ),
 )
 SHARDED = Adapter(
     LOCAL_READ,
@@ -94,6 +114,7 @@ SHARDED = Adapter(
     own_client="redis-cli exists '' | grep -x 0",  # this key belongs to another shard
     wipe=Wipe("redis.conf", stored_id="self.cluster('MYID')", procedure="join"),
     restore=SENTINEL.restore,
+    blackout=SENTINEL.blackout,
     reschedule=PASS,
 )
 
@@ -104,6 +125,7 @@ TABLE = {
         logged_reason="became (pre-)?candidate",
         own_client="etcdctl member list" if shutil.which("etcdctl") else "true",  # a separate package
         wipe=Wipe(stored_id="adapter.raft_status()['id']", procedure="rejoin"),
+        blackout=Blackout(lax="--unsafe-no-fsync", advice="--unsafe-no-fsync"),
         reschedule=PASS,
     ),
     "galera": Adapter(
@@ -112,6 +134,12 @@ TABLE = {
         logged_reason="primary = no|(?i:non.primary)",
         own_client="mariadb -e 'show tables'",
         wipe=Wipe("data", stored_id="adapter.status_of(NODE)['wsrep_gcomm_uuid']"),
+        # The server maps tc.log and galera.cache, but not InnoDB's files.
+        blackout=Blackout(
+            lax="innodb_flush_log_at_trx_commit=2 innodb_flush_log_at_timeout=60",
+            advice="innodb_flush_log_at_trx_commit",
+            untested="mmap",
+        ),
         reschedule=PASS,
     ),
     "keepalived": Adapter(
@@ -131,6 +159,7 @@ TABLE = {
         logged_reason="cannot see a majority",
         reschedule=PASS,
         restore=Restore(failure="a fresh client was served"),  # the running driver refuses the lower term
+        blackout=Blackout(lax="w=1", repair="+0s revive all", advice="j"),
     ),
     "mysql": Adapter(
         LOCAL_READ,
@@ -139,14 +168,24 @@ TABLE = {
         # The procedure may have created the data directory by then.
         wipe=Wipe("data", stored_id="adapter.admin_query('select @@server_uuid')", procedure="provision"),
         restore=Restore(procedure="restart-group"),
+        blackout=Blackout(
+            lax="innodb_flush_log_at_trx_commit=2 sync_binlog=0 group_replication_start_on_boot=off",
+            # The others could not rejoin: the binary log may now lack what InnoDB has.
+            repair="+0s revive A\n+0s call bootstrap A",
+            advice="innodb_flush_log_at_trx_commit",
+        ),
     ),
     "nats": Adapter(
         LOCAL_READ,
         cannot_fail_over=Cluster(settings="stream.num_replicas=2"),
         logged_reason="NO quorum",
+        blackout=Blackout(durable="jetstream.sync_interval=always", lax="", advice="sync_interval: always"),
         reschedule=PASS,
         # In NATS 2.9, a former leader's file can keep a message in place of an acknowledged one.
-        known_defect="that the leader does not have",
+        # And after a power loss has emptied its unsynced snapshot, a replica may never catch up.
+        # In 2.10, a replica may stop applying its log after a restart of all, with nothing dropped.
+        known_defect="that the leader does not have|last sequence mismatch|Snapshot corrupt"
+        r"|is missing \S+ of the leader's",
     ),
     "pacemaker": Adapter(
         ROLE_ONLY,
@@ -161,6 +200,12 @@ TABLE = {
         logged_reason="DCS|No more machines",
         own_client="psql -c 'select 1' && patronictl list | grep Leader",
         wipe=Wipe("etcd patroni.yml", procedure="replace-etcd"),  # the new etcd is running by then
+        # Otherwise a standby that lacks the latest writes may take the lock first.
+        blackout=Blackout(
+            durable="synchronous_mode=true synchronous_mode_strict=true",
+            lax="postgresql.parameters.synchronous_commit=off postgresql.parameters.wal_writer_delay=2s",
+            advice="synchronous_commit",
+        ),
         reschedule=PASS,
     ),
     "rabbitmq": Adapter(
@@ -181,6 +226,10 @@ TABLE = {
         own_client="psql -c 'select 1' && repmgr node status",
         wipe=Wipe(procedure="recover"),
         restore=Restore(procedure="start-repmgrd"),
+        blackout=Blackout(
+            lax="postgresql.synchronous_commit=off postgresql.wal_writer_delay=2s",
+            advice="synchronous_commit",
+        ),
         reschedule=PASS,
     ),
     "valkey": SENTINEL,
@@ -197,10 +246,22 @@ TABLE = {
         cannot_fail_over=TWO_NODES,
         logged_reason="Notification time out",
         wipe=Wipe("myid zoo.cfg"),
+        blackout=Blackout(lax="forceSync=no", advice="forceSync"),
         restore=Restore(failure="a fresh client was served"),  # the running driver has seen a later zxid
         reschedule=PASS,
     ),
 }
+
+# No sync completes in the last second, so a server that waits for one acknowledges nothing then.
+SLOW_BLACKOUT = """
+    +1s disk all slow 60s
+    +1s kill all
+    +0s disk all works
+    {repair}
+    +0s expect writes within 180s
+    +0s expect nothing lost within 180s
+    +0s end
+"""
 
 # An adapter whose node boots after a power loss, but never starts its server again.
 STAYS_DOWN = """#!/usr/bin/env python3
@@ -297,7 +358,11 @@ def killed_node(row):
 
 def excuse_known_defect(system, row):
     defect = TABLE[system].known_defect
-    if defect and row["exit"] == FAIL and re.search(defect, row["reason"]):
+    if not defect or row["exit"] != FAIL:
+        return
+
+    quotes = (quote["line"] for quote in row.result.get("log_lines", ()))
+    if any(re.search(defect, text) for text in (row["reason"], *row["failures"], *quotes)):
         pytest.xfail(row["reason"])
 
 
@@ -347,6 +412,46 @@ def test_a_healthy_cluster_fails_over_three_times(cli, system):
     assert row["exit"] == PASS, row["reason"]
     assert len(rounds) == 3
     assert all(one["new_leader"] not in (None, one["old_leader"]) for one in rounds)
+
+
+def test_durable_settings_lose_nothing_in_five_blackouts(cli, system):
+    """Uses one cluster, which is quicker than five rows, and also cuts the power after a recovery."""
+    expected, adapter = TABLE[system].blackout, find(system)
+    if system == "nats" and re.search(r"NATS 2\.\d\.", cli("survey nats --dry-run").stdout):
+        pytest.skip("sync_interval needs NATS 2.10")
+
+    lines = ["+2s kill all", "+1s repair within 180s", "+0s expect writes within 180s"]
+    if adapter.stores_data:
+        lines.append("+0s expect nothing lost within 180s")
+    preparation = adapter.preparations.get("kill-all")
+    first = [f"+0s call {preparation} all"] if preparation else []
+    scenario = "\n".join([*first, *5 * lines, "+0s end"])
+    run = cli.run(f"--timeouts short -- {system} {expected.durable}", scenario)
+
+    assert not run.events("lost"), run["reason"]
+    excuse_known_defect(system, run)
+    assert run["exit"] == PASS, run["reason"]
+    assert len(run.events("stop")) >= 5 * run["nodes"]
+    assert {loss.get("untested") for loss in run.events("power_loss")} <= {expected.untested}
+    is_checked = "durability" not in {one["property"] for one in run["not_checked"]}
+    assert is_checked == (adapter.stores_data and not expected.untested)
+
+
+@pytest.mark.applies_to(*(name for name in TABLE if TABLE[name].blackout.lax is not None))
+def test_lax_settings_lose_writes_in_a_blackout(cli, system):
+    expected = TABLE[system].blackout
+    arguments = f"--timeouts short -- {system} {expected.lax}"
+    if expected.repair:
+        row = cli.run(arguments, SLOW_BLACKOUT.format(repair=expected.repair))
+    else:
+        row = cli.survey("kill-all", arguments)
+    losses = row.events("power_loss")
+
+    assert row["exit"] == FAIL, row["reason"]
+    assert row.events("lost"), row["reason"]
+    assert f"`{expected.advice}`" in cli.explain(row.trace)
+    assert any(loss["lost_bytes"] for loss in losses)
+    assert {loss.get("untested") for loss in losses} == {expected.untested}
 
 
 def test_a_foreign_file_is_rejected_before_anything_starts(cli, system):
