@@ -126,7 +126,7 @@ class RedisBase(System):
         "replication is asynchronous, so let clients confirm each write with WAIT "
         "[min-replicas-to-write!=0|]",
         lost_on_restart="see `appendonly` [appendonly!=yes]; "
-        "see `appendfsync` [appendonly=yes] [appendfsync!=always|]",
+        "set `appendfsync` to always [appendonly=yes] [appendfsync!=always|]",
         lost_on_wipe="keep a master without its data down until a replica has taken over",
         split_brain="see `min-replicas-to-write` [min-replicas-to-write=0|]; "
         "a lower `min-replicas-max-lag` shortens it [min-replicas-to-write!=0|] "

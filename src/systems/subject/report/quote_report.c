@@ -119,10 +119,13 @@ static void collect_problems(const struct finished_run *run, struct shown_lines 
     if (!quotes_logs)
         return;
 
+    /* The lines that hint at other causes of lost writes are routine after a blackout. */
+    const bool is_blackout = state->failure.was_all_down && state->power.largest.lost_bytes > 0 &&
+                             !state->failure.had_empty_leader;
+    const bool has_lost = state->writes.lost > (uint64_t)system_setup(run->header)->max_lost.count;
     const struct log_quote *quotes[QUOTES_SHOWN_MAX];
-    const int count = log_quotes_select(
-        &self->quotes, QUOTES_SHOWN_MAX - self->count,
-        state->writes.lost > (uint64_t)system_setup(run->header)->max_lost.count, quotes);
+    const int count = log_quotes_select(&self->quotes, QUOTES_SHOWN_MAX - self->count,
+                                        has_lost && !is_blackout, quotes);
     for (int i = 0; i < count; i++)
         add_quote(run, quotes[i], self);
 }
