@@ -53,6 +53,7 @@
 #include "systems/node/startup.h"
 #include "systems/node/state_line.h"
 #include "systems/subject/trace/addresses.h"
+#include "systems/subject/trace/power_loss.h"
 #include "systems/subject/trace/system_commands.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/system_setup.h"

@@ -95,7 +95,9 @@ def test_a_sync_that_fails_or_hangs_makes_nothing_durable(cli):
 def test_the_set_up_is_durable_and_a_paused_node_loses_power_too(cli):
     cli.write("server.sh", "[ -e $NODE_DIR/config ] || echo set-up > $NODE_DIR/config; sleep 1000")
     state = "'[ -s $NODE_DIR/config ] && " + A_LEADS.partition("'")[2]
-    cli.write("scenario.ring", "0s pause A\n+0s kill A\n+0s revive A\n+0s expect leader A within 60s")
+    cli.write(
+        "scenario.ring", "0s pause A\n+0s kill A\n+0s revive A\n+0s expect leader A within 60s"
+    )
     done = cli(f"run scenario.ring -n 2 --client none --state {state} -- sh server.sh")
 
     assert done.returncode == PASS

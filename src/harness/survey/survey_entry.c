@@ -33,6 +33,7 @@
 #include "systems/subject/trace/job_describe.h"
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/log_quotes.h"
+#include "systems/subject/trace/power_loss.h"
 #include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/work.h"

@@ -28,6 +28,7 @@
 #include "systems/subject/session/machine_probe.h"
 #include "systems/subject/report/app_report.h"
 #include "systems/subject/trace/job_describe.h"
+#include "systems/subject/trace/power_loss.h"
 #include "systems/subject/trace/system_state.h"
 
 enum {

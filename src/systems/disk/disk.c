@@ -27,17 +27,14 @@
 #define REPORT_EVERY_US (50 * US_PER_MS)
 #define BYPASS_SCAN_EVERY_US US_PER_S
 
-static const char *dir_in(const char *variable) {
-    const char *path = getenv(variable);
+static const char *real_dir(const char *path) {
     return path != NULL ? realpath(path, NULL) : NULL;
 }
 
-void disk_open(struct disk *self, bool takes_guests) {
-    const struct page_cache_dirs dirs = { .node = dir_in("NODE_DIR"),
-                                          .shared = dir_in("SHARED_DIR"),
-                                          .current = realpath(".", NULL),
-                                          .run = dir_in("RINGLEADER_DIR"),
-                                          .logs = dir_in("RINGLEADER_LOGS") };
+void disk_open(struct disk *self, struct page_cache_dirs given, bool takes_guests) {
+    const struct page_cache_dirs dirs = { real_dir(given.node), real_dir(given.shared),
+                                          real_dir(given.current), real_dir(given.run),
+                                          real_dir(given.logs) };
     if (dirs.node == NULL || (takes_guests && !guests_open(&self->guests)))
         sandbox_io_fail("cannot set up the node's disk: ", strerror(errno));
     page_cache_init(&self->cache, dirs);
@@ -236,8 +233,8 @@ static void end_all_processes(void) {
     }
 }
 
-/* No call is answered any more, so no sync completes while the processes are inspected. */
 int disk_lose_power(struct disk *self, struct power_loss *out) {
+    /* No call is answered any more, so no sync completes while the processes are inspected. */
     page_cache_inspect_processes(&self->cache, sys_real_ns() / 1000);
     end_all_processes();
     return page_cache_drop(&self->cache, out);

@@ -38,9 +38,9 @@ struct disk {
     int64_t next_bypass_scan_us; /* see bypass.h */
 };
 
-/* Call in the sandbox, before any process starts there.  Takes the directories from the
- * environment.  Exits on failure. */
-void disk_open(struct disk *self, bool takes_guests);
+/* Call in the sandbox, before any process starts there.  The directories may have links.  Exits on
+ * failure. */
+void disk_open(struct disk *self, struct page_cache_dirs given, bool takes_guests);
 
 /* Takes the listener of a server that has just been started, or -1 if it has none. */
 void disk_attach_server(struct disk *self, int listener_fd);

@@ -57,6 +57,8 @@
 #include "runtime/threads/sys.h"
 #include "systems/clock/member_clock.h"
 #include "systems/disk/disk.h"
+#include "systems/disk/listeners.h"
+#include "systems/disk/page_cache.h"
 #include "systems/network/forwarder.h"
 #include "systems/network/intermediary.h"
 #include "systems/network/blocked_socket.h"
@@ -1112,8 +1114,10 @@ void member_main(void) {
         prepare_instance(&self, place);
     self.intercepts_disk =
         pop_variable(MEMBER_RELIABLE_DISK_VARIABLE)[0] == '\0' || self.reads_output;
+    const struct page_cache_dirs dirs = { getenv("NODE_DIR"), getenv("SHARED_DIR"), ".", dir,
+                                          getenv("RINGLEADER_LOGS") };
     if (!self.is_app && !is_external)
-        disk_open(&self.disk, self.intercepts_disk);
+        disk_open(&self.disk, dirs, self.intercepts_disk);
     if (pop_variable(MEMBER_IS_ENTRY_VARIABLE)[0] != '\0')
         (void)sandbox_allow_localhost(); /* on failure, the instances report it */
 

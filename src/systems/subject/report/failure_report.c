@@ -39,19 +39,33 @@ bool failure_report_could_not_fail_over(const struct finished_run *run) {
     return state->failure.was_all_down || (state->failure.had_no_majority && needs_majority(run));
 }
 
-/* Adds the clauses of the advice on syncing that `out` does not have yet.  No setting brings back
- * a disk that was replaced. */
-static void advise_syncing(const struct finished_run *run, struct text *out) {
+/* Returns the advice on syncing, or "" if the failure has nothing to do with that. */
+static const char *advice_on_syncing(const struct finished_run *run, enum property violated) {
     const struct system_state *state = run->private_state;
     const struct failure_context *failure = &state->failure;
     const char *advice = system_setup(run->header)->advice[ADVICE_LOST_ON_RESTART];
     const bool has_lost_data = state->power.largest.lost_bytes > 0;
-    if (!(has_lost_data || failure->was_all_down) || failure->was_all_wiped ||
-        failure->had_restored_leader || failure->had_empty_leader)
-        return;
-    if (advice[0] == '\0' && has_lost_data)
-        advice = "make the server sync a write before it acknowledges it";
+    if (failure->was_all_wiped || failure->had_restored_leader || failure->had_empty_leader)
+        return ""; /* no setting brings back a disk */
 
+    /* Without lost writes, the dropped data may have kept a server from starting or rejoining. */
+    if (violated != PROPERTY_DURABILITY && violated != PROPERTY_STORE_DURABILITY) {
+        bool has_exit = false;
+        for (uint8_t node = 0; node < NODES_MAX; node++)
+            has_exit |= state->quotes.exit[node].count > 0;
+        return has_failed(run) && has_lost_data && has_exit ? advice : "";
+    }
+
+    if (advice[0] != '\0')
+        return has_lost_data || failure->was_all_down ? advice : "";
+    return has_lost_data && (failure->was_all_down || run->summary->failover_count == 0)
+               ? "make the server sync a write before it acknowledges it"
+               : "";
+}
+
+/* Adds the clauses of `advice` that apply, and that `out` does not have yet. */
+static void add_clauses(const struct finished_run *run, const char *advice, struct text *out) {
+    const struct system_state *state = run->private_state;
     struct text applicable = text_local(ADAPTER_ADVICE_BYTES);
     server_settings_filter_advice(&state->settings, advice, &applicable);
     for (char *clause = applicable.data, *next; *clause != '\0'; clause = next) {
@@ -70,8 +84,7 @@ void failure_report_advise(const struct finished_run *run, enum property violate
     const int left = set_count(state->failure.voters_left),
               voters = set_count(state->failure.voters);
     if (!failure_report_lacks_majority(run)) {
-        if (violated == PROPERTY_DURABILITY || violated == PROPERTY_STORE_DURABILITY)
-            advise_syncing(run, out);
+        add_clauses(run, advice_on_syncing(run, violated), out);
         return;
     }
 

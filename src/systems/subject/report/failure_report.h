@@ -7,9 +7,8 @@
 /* Returns true if the system needs a majority of its voters, and the run failed while too few were
  * left.  No other advice applies then. */
 bool failure_report_lacks_majority(const struct finished_run *run);
-/* Says so, if it is true.  Otherwise, if writes were lost after a power loss or a total outage,
- * adds the advice on syncing to the clauses in `out`.  Implements append_advice of struct
- * subject_report. */
+/* Says so, if it is true.  Otherwise, if unsynced data may explain the failure, adds the advice on
+ * syncing to the clauses in `out`.  Implements append_advice of struct subject_report. */
 void failure_report_advise(const struct finished_run *run, enum property violated,
                            struct text *out);
 /* Returns true if the faults ever left no node, or no majority of a system that needs one. */

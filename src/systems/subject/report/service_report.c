@@ -29,6 +29,7 @@
 #include "systems/subject/trace/client_summary.h"
 #include "systems/subject/trace/job_describe.h"
 #include "systems/subject/trace/jobs.h"
+#include "systems/subject/trace/power_loss.h"
 #include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/system_state.h"
 #include "systems/subject/trace/tokens.h"

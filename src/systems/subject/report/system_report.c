@@ -33,6 +33,7 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/job_describe.h"
+#include "systems/subject/trace/power_loss.h"
 #include "systems/subject/trace/system_setup.h"
 #include "systems/subject/trace/system_state.h"
 #include "systems/subject/report/configuration_report.h"

@@ -18,6 +18,7 @@
 #include "runtime/threads/sys.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/trace/operator_action.h"
+#include "systems/subject/trace/power_loss.h"
 #include "systems/subject/trace/system_commands.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/system_setup.h"
