@@ -108,11 +108,12 @@ def test_the_set_up_is_durable_and_a_paused_node_loses_power_too(cli):
 def test_the_event_loop_of_node_js_does_not_hide_its_writes(cli):
     server = """
         const fs = require('node:fs');
+        fs.mkdirSync(`${process.env.NODE_DIR}/data`);
         require('node:net').createServer().listen(7000);
-        setInterval(() => fs.appendFile(`${process.env.NODE_DIR}/log`, 'x', () => {}), 20);
+        setInterval(() => fs.appendFile(`${process.env.NODE_DIR}/data/log`, 'x', () => {}), 20);
     """
     cli.write("server.js", server)
     run = cli.run(f"-n 2 --client none {A_LEADS} -- node server.js", "2s kill A\n+0s end")
     (loss,) = run.events("power_loss")
 
-    assert (loss["file"], loss.get("untested")) == ("log", None)
+    assert (loss["file"], loss.get("untested")) == ("data/log", None)

@@ -415,7 +415,7 @@ void page_cache_inspect_processes(struct page_cache *self, int64_t now_us) {
 
 int page_cache_drop(struct page_cache *self, struct power_loss *out) {
     *out = (struct power_loss){};
-    const int error = undo_log_roll_back(&self->log, out);
+    const int error = undo_log_roll_back(&self->log, self->dirs.node, out);
     if (self->untested != UNTESTED_NONE)
         *out = (struct power_loss){ .untested = self->untested };
 

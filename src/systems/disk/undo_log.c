@@ -281,13 +281,18 @@ static bool undo_records(const struct undo_file *file, int fd, struct buffer *lo
     return true;
 }
 
-static void copy_name(const struct undo_file *file, char out[static POWER_LOSS_NAME_BYTES]) {
+/* Copies the file's path within `dir`, or as many of its last names as fit. */
+static void copy_name(const struct undo_file *file, const char *dir,
+                      char out[static POWER_LOSS_NAME_BYTES]) {
     char path[PATH_MAX];
-    char *slash = disk_path_of(file->fd, path) ? strrchr(path, '/') : NULL;
-    char *name = slash != NULL ? slash + 1 : path;
-    char *mark = strstr(name, " (deleted)"); /* it lives on under another name */
-    if (mark != NULL)
+    const bool is_inside = disk_path_of(file->fd, path) && disk_dir_contains(dir, path);
+    char *mark = strstr(path, " (deleted)"); /* it lives on under another name */
+    if (mark != NULL && mark[strlen(" (deleted)")] == '\0')
         *mark = '\0';
+
+    const char *name = is_inside ? path + strlen(dir) + 1 : path;
+    while (strchr(name, '/') != NULL && (!is_inside || strlen(name) >= POWER_LOSS_NAME_BYTES))
+        name = strchr(name, '/') + 1;
     text_copy(out, POWER_LOSS_NAME_BYTES, name);
 }
 
@@ -298,7 +303,8 @@ static bool has_sync_attribute(const struct undo_file *file) {
 }
 
 /* Returns the bytes that the file loses, and sets *error on failure. */
-static uint64_t roll_back_file(const struct undo_file *file, struct power_loss *out, int *error) {
+static uint64_t roll_back_file(const struct undo_file *file, const char *dir,
+                               struct power_loss *out, int *error) {
     struct stat status;
     if ((TAILQ_EMPTY(&file->records) && !file->is_pinned) || fstat(file->fd, &status) != 0 ||
         status.st_nlink == 0 || has_sync_attribute(file))
@@ -311,7 +317,7 @@ static uint64_t roll_back_file(const struct undo_file *file, struct power_loss *
             file->untested != UNTESTED_NONE ? file->untested : UNTESTED_UNSEEN;
         if (untested > out->untested) {
             out->untested = untested;
-            copy_name(file, out->kept_file);
+            copy_name(file, dir, out->kept_file);
         }
         return 0;
     }
@@ -326,17 +332,17 @@ static uint64_t roll_back_file(const struct undo_file *file, struct power_loss *
     return bytes;
 }
 
-int undo_log_roll_back(struct undo_log *self, struct power_loss *out) {
+int undo_log_roll_back(struct undo_log *self, const char *dir, struct power_loss *out) {
     uint64_t most_bytes = 0;
     int error = 0;
     while (self->file_count > 0) {
         const struct undo_file *file = self->files[self->file_count - 1];
-        const uint64_t bytes = roll_back_file(file, out, &error);
+        const uint64_t bytes = roll_back_file(file, dir, out, &error);
         out->lost_bytes += bytes;
         out->file_count += bytes > 0;
         if (bytes > most_bytes) {
             most_bytes = bytes;
-            copy_name(file, out->file);
+            copy_name(file, dir, out->file);
         }
 
         drop_file(self, self->file_count - 1);

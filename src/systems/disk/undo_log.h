@@ -69,7 +69,8 @@ void undo_log_sync_all(struct undo_log *self);
 /* Drops the records and the unused files that are older than WRITEBACK_AGE_S. */
 void undo_log_expire(struct undo_log *self, int64_t now_us);
 
-/* Undoes all recorded changes, empties the log, and adds the outcome to *out.  Nothing may write to
- * the files any more.  Returns 0, or the errno of a failure, after which a file may be damaged. */
-int undo_log_roll_back(struct undo_log *self, struct power_loss *out);
+/* Undoes all recorded changes, empties the log, and adds the outcome to *out, with paths relative
+ * to `dir`.  Nothing may write to the files any more.  Returns 0, or the errno of a failure, after
+ * which a file may be damaged. */
+int undo_log_roll_back(struct undo_log *self, const char *dir, struct power_loss *out);
 #endif

@@ -32,7 +32,7 @@ struct power_loss {
     uint64_t lost_bytes;
     uint32_t file_count; /* those that lost bytes */
     enum untested_writes untested;
-    char file[POWER_LOSS_NAME_BYTES];      /* the name of the one that lost the most */
+    char file[POWER_LOSS_NAME_BYTES];      /* the one that lost the most, within $NODE_DIR */
     char kept_file[POWER_LOSS_NAME_BYTES]; /* one with untested writes; "": all files were kept */
 };
 

@@ -2,6 +2,7 @@
 #include "systems/subject/tui/sandbox_tui.h"
 
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "core/base/error.h"
@@ -56,6 +57,11 @@ void sandbox_add_access_status(const struct trace_header *header, struct strip *
         strip_add(strip, 7, STYLE_DIM, "shell: ringleader exec app");
 }
 
+static const char *base_name(const char *path) {
+    const char *slash = strrchr(path, '/');
+    return slash != NULL ? slash + 1 : path;
+}
+
 void sandbox_set_loss(struct panel *panel) {
     const struct power_loss *loss = &system_state(panel->view->state)->power.latest[panel->node];
     if (loss->lost_bytes > 0) {
@@ -63,13 +69,13 @@ void sandbox_set_loss(struct panel *panel) {
         panel->loss = short_format("lost %s unsynced", size.data);
         if (text_columns(panel->loss.data) > panel->cols)
             panel->loss = short_format("lost %s", size.data);
-        panel->loss_place = loss->file_count > 1
-                                ? short_format("in %u files: %s", loss->file_count, loss->file)
-                                : short_format("in %s", loss->file);
+        panel->loss_place = loss->file_count > 1 ? short_format("in %u files: %s", loss->file_count,
+                                                                base_name(loss->file))
+                                                 : short_format("in %s", base_name(loss->file));
     } else if (loss->untested != UNTESTED_NONE) {
         panel->loss = short_format("untested: %s", untested_writes_names[loss->untested]);
-        panel->loss_place =
-            short_format("kept %s", loss->kept_file[0] != '\0' ? loss->kept_file : "all files");
+        panel->loss_place = short_format(
+            "kept %s", loss->kept_file[0] != '\0' ? base_name(loss->kept_file) : "all files");
     }
 }
 
