@@ -234,9 +234,8 @@ static void end_all_processes(void) {
 }
 
 int disk_lose_power(struct disk *self, struct power_loss *out) {
-    /* No call is answered any more, so no sync completes while the processes are inspected. */
-    page_cache_inspect_processes(&self->cache, sys_real_ns() / 1000);
+    const int64_t now_us = sys_real_ns() / 1000;
     end_all_processes();
-    return page_cache_drop(&self->cache, out);
+    return page_cache_drop(&self->cache, now_us, out);
 }
 #endif

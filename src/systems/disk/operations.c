@@ -38,6 +38,9 @@ static const struct disk_syscall {
     { SYS_splice, DISK_WRITE, .fd = 3, .size = 5, .offset = 4, .is_indirect = true },
     { SYS_fsync, DISK_SYNC_FILE, .fd = 1 },
     { SYS_fdatasync, DISK_SYNC_FILE, .fd = 1 },
+    { SYS_mprotect, DISK_CHANGE_MAPPING, .address = 1, .size = 2, .flags = 3 },
+    { SYS_pkey_mprotect, DISK_CHANGE_MAPPING, .address = 1, .size = 2, .flags = 3 },
+    { SYS_madvise, DISK_CHANGE_MAPPING, .address = 1, .size = 2, .flags = 3 },
     { SYS_msync, DISK_SYNC_MAPPING, .address = 1, .size = 2 },
     { SYS_syncfs, .action = DISK_SYNC_ALL },
     { SYS_sync, .action = DISK_SYNC_ALL },
@@ -81,29 +84,30 @@ static struct scmp_arg_cmp has_bits(unsigned position, uint64_t mask, uint64_t b
     return (struct scmp_arg_cmp){ position - 1, SCMP_CMP_MASKED_EQ, mask, bits };
 }
 
-/* Most calls of open(), mmap() and io_uring_enter() change no file, and must stay fast. */
+/* Most calls that open, map or poll change no file, and must stay fast. */
 static void add_rules(struct syscall_filter *filter, const struct disk_syscall *entry) {
     /* O_TMPFILE includes O_DIRECTORY, which by itself creates nothing. */
     static const uint64_t changing_flags[] = { O_CREAT, O_TRUNC, O_TMPFILE };
-    struct scmp_arg_cmp tests[2];
-    unsigned count = 0;
+    struct scmp_arg_cmp test = {};
 
     if (entry->action == DISK_OPEN && entry->flags != 0 && !entry->is_indirect) {
         for (size_t i = 0; i < COUNT_OF(changing_flags); i++) {
-            tests[0] = has_bits(entry->flags, changing_flags[i], changing_flags[i]);
-            syscall_filter_add(filter, SCMP_ACT_NOTIFY, entry->number, tests, 1);
+            test = has_bits(entry->flags, changing_flags[i], changing_flags[i]);
+            syscall_filter_add(filter, SCMP_ACT_NOTIFY, entry->number, &test, 1);
         }
         return;
     }
 
-    if (entry->action == DISK_MAP) {
-        tests[count++] = has_bits(entry->flags - 1u, PROT_WRITE, PROT_WRITE);
-        tests[count++] = has_bits(entry->flags, MAP_SHARED | MAP_ANONYMOUS, MAP_SHARED);
-    } else if (entry->action == DISK_SUBMIT_TO_RING) {
-        tests[count++] = (struct scmp_arg_cmp){ .arg = entry->size - 1u, .op = SCMP_CMP_NE };
-    }
+    if (entry->action == DISK_MAP)
+        test = has_bits(entry->flags, MAP_SHARED | MAP_ANONYMOUS, MAP_SHARED);
+    else if (entry->number == SYS_madvise)
+        test = has_bits(entry->flags, UINT32_MAX, MADV_REMOVE);
+    else if (entry->action == DISK_CHANGE_MAPPING)
+        test = has_bits(entry->flags, PROT_WRITE, PROT_WRITE);
+    else if (entry->action == DISK_SUBMIT_TO_RING)
+        test = (struct scmp_arg_cmp){ .arg = entry->size - 1u, .op = SCMP_CMP_NE };
 
-    syscall_filter_add(filter, SCMP_ACT_NOTIFY, entry->number, tests, count);
+    syscall_filter_add(filter, SCMP_ACT_NOTIFY, entry->number, &test, test.op != 0);
 }
 
 void disk_operation_add_rules(struct syscall_filter *filter) {
@@ -155,6 +159,8 @@ static bool decode(struct disk_operation *self, int number) {
     self->size = argument_or(self, entry->size, 0);
     self->address = argument_or(self, entry->address, 0);
     self->has_path = entry->path != 0;
+    if (entry->action == DISK_MAP && (argument_or(self, entry->flags - 1, 0) & PROT_WRITE) == 0)
+        self->action = DISK_MAP_READ_ONLY;
     if (!opens || !entry->is_indirect)
         return true;
 
@@ -273,6 +279,12 @@ static bool read_descriptor(struct disk_operation *self, uint64_t *position, lon
     *position = strtoull(at_position + strlen("pos:"), NULL, 10);
     *flags = strtol(at_flags + strlen("flags:"), NULL, 8);
     return true;
+}
+
+bool disk_operation_can_write(struct disk_operation *self) {
+    uint64_t position;
+    long flags;
+    return read_descriptor(self, &position, &flags) && (flags & O_ACCMODE) != O_RDONLY;
 }
 
 static uint64_t requested_bytes(struct disk_operation *self) {

@@ -22,7 +22,9 @@ enum disk_action : uint8_t {
     DISK_OPEN,     /* with `flags` that may create or truncate */
     DISK_CREATE,   /* a directory, link or special file */
     DISK_RENAME,
-    DISK_MAP, /* writable and shared */
+    DISK_MAP,            /* shared, and writable from the start */
+    DISK_MAP_READ_ONLY,  /* shared */
+    DISK_CHANGE_MAPPING, /* makes `size` bytes at `address` writable, or a hole */
     DISK_SYNC_FILE,
     DISK_SYNC_MAPPING, /* `size` bytes at `address` */
     DISK_SYNC_ALL,
@@ -73,6 +75,9 @@ bool disk_operation_locate_target(struct disk_operation *self, char out[static P
 /* Returns false if the call cannot write, or cannot be inspected. */
 bool disk_operation_extent(struct disk_operation *self, uint64_t file_bytes,
                            struct disk_extent *out);
+
+/* Returns true if the operation's descriptor is open for writing. */
+bool disk_operation_can_write(struct disk_operation *self);
 
 /* Copy from or to the caller's memory. */
 bool disk_operation_read(struct disk_operation *self, uint64_t address, void *out, size_t bytes);

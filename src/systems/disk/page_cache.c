@@ -150,11 +150,14 @@ static void on_sync(struct observation *self) {
         (void)sync_file_at(self, path);
 }
 
+static bool covers(const struct disk_operation *operation, const struct shared_mapping *mapping) {
+    return mapping->end > operation->address &&
+           mapping->begin < operation->address + operation->size;
+}
+
 static void sync_if_covered(void *context, const struct shared_mapping *mapping) {
     struct observation *self = context;
-    const uint64_t begin = self->operation.address;
-    if (mapping->end > begin && mapping->begin < begin + self->operation.size &&
-        !sync_file_at(self, mapping->path))
+    if (covers(&self->operation, mapping) && !sync_file_at(self, mapping->path))
         page_cache_sync(self->cache); /* it may have another name */
 }
 
@@ -287,17 +290,38 @@ static void pin(struct observation *self, struct undo_file *file, enum untested_
         page_cache_give_up(self->cache, reason);
 }
 
-/* MAP_SYNC probes for persistent memory, and fails elsewhere.  A mapping that it does create is
- * found at the power loss. */
-static void on_map(struct observation *self) {
+/* MAP_SYNC probes for persistent memory, and fails elsewhere. */
+static bool is_failing_probe(const struct observation *self, const struct undo_file *file) {
     const uint64_t probe = MAP_SHARED_VALIDATE | MAP_SYNC;
-    if ((self->operation.flags & probe) != probe)
-        pin(self, file_of_operation(self), UNTESTED_MAPPING);
+    struct statx status;
+    return (self->operation.flags & probe) == probe &&
+           statx(file->fd, "", AT_EMPTY_PATH, 0, &status) == 0 &&
+           (status.stx_attributes & STATX_ATTR_DAX) == 0;
 }
 
-static void pin_if_writable(void *context, const struct shared_mapping *mapping) {
-    if (mapping->is_writable)
-        pin(context, file_at(context, mapping->path), UNTESTED_MAPPING);
+static void on_map(struct observation *self) {
+    struct undo_file *file = file_of_operation(self);
+    if (file != NULL && !is_failing_probe(self, file))
+        pin(self, file, UNTESTED_MAPPING);
+}
+
+/* Only through a descriptor that can write does a mapping become writable later. */
+static void on_read_only_map(struct observation *self) {
+    self->cache->has_changeable_mapping |=
+        disk_operation_can_write(&self->operation) && file_of_operation(self) != NULL;
+}
+
+static void pin_if_covered(void *context, const struct shared_mapping *mapping) {
+    struct observation *self = context;
+    if (covers(&self->operation, mapping))
+        pin(self, file_at(self, mapping->path), UNTESTED_MAPPING);
+}
+
+static void on_change_mapping(struct observation *self) {
+    struct disk_operation *operation = &self->operation;
+    if (self->cache->has_changeable_mapping &&
+        !bypass_visit_mappings(operation->thread, "/", pin_if_covered, self))
+        operation->is_access_denied |= errno == EACCES;
 }
 
 static void on_new_ring(struct observation *self) {
@@ -377,6 +401,12 @@ static void on_operation(struct observation *self) {
     case DISK_MAP:
         on_map(self);
         break;
+    case DISK_MAP_READ_ONLY:
+        on_read_only_map(self);
+        break;
+    case DISK_CHANGE_MAPPING:
+        on_change_mapping(self);
+        break;
     case DISK_SUBMIT_TO_RING:
         on_ring_submission(self);
         break;
@@ -402,18 +432,11 @@ void page_cache_observe(struct page_cache *self, const struct seccomp_notif *cal
     }
 }
 
-void page_cache_inspect_processes(struct page_cache *self, int64_t now_us) {
+int page_cache_drop(struct page_cache *self, int64_t now_us, struct power_loss *out) {
     undo_log_expire(&self->log, now_us);
     if (self->has_ring && !self->has_read_ring)
         page_cache_give_up(self, UNTESTED_IO_URING);
 
-    /* mprotect() can make a mapping writable, and is too frequent to intercept. */
-    struct observation observation = { .cache = self, .now_us = now_us };
-    if (self->untested == UNTESTED_NONE)
-        (void)bypass_visit_mappings(0, self->dirs.node, pin_if_writable, &observation);
-}
-
-int page_cache_drop(struct page_cache *self, struct power_loss *out) {
     *out = (struct power_loss){};
     const int error = undo_log_roll_back(&self->log, self->dirs.node, out);
     if (self->untested != UNTESTED_NONE)

@@ -31,6 +31,7 @@ struct page_cache {
     struct running_calls running;
     enum untested_writes untested; /* once it is set, all files are kept */
     int64_t next_expiry_us;
+    bool has_changeable_mapping; /* until there is one, mprotect() needs no closer look */
 
     /* Of io_uring. */
     bool has_ring, has_server_ring;
@@ -54,8 +55,7 @@ void page_cache_tick(struct page_cache *self, int64_t now_us);
 /* Returns true if the server may read or write files through io_uring. */
 bool page_cache_suspects_io_uring(const struct page_cache *self);
 
-/* A power loss has two steps, between which all processes must be killed and awaited.  The second
- * returns 0, or an errno if a file could not be restored. */
-void page_cache_inspect_processes(struct page_cache *self, int64_t now_us);
-int page_cache_drop(struct page_cache *self, struct power_loss *out);
+/* Undoes what was not durable at now_us.  All processes must have been killed and awaited.  Returns
+ * 0, or an errno if a file could not be restored. */
+int page_cache_drop(struct page_cache *self, int64_t now_us, struct power_loss *out);
 #endif

@@ -281,7 +281,7 @@ static bool undo_records(const struct undo_file *file, int fd, struct buffer *lo
     return true;
 }
 
-/* Copies the file's path within `dir`, or as many of its last names as fit. */
+/* Copies the file's path within `dir`, or else its last name.  Of a long one, the end is kept. */
 static void copy_name(const struct undo_file *file, const char *dir,
                       char out[static POWER_LOSS_NAME_BYTES]) {
     char path[PATH_MAX];
@@ -290,10 +290,17 @@ static void copy_name(const struct undo_file *file, const char *dir,
     if (mark != NULL && mark[strlen(" (deleted)")] == '\0')
         *mark = '\0';
 
-    const char *name = is_inside ? path + strlen(dir) + 1 : path;
-    while (strchr(name, '/') != NULL && (!is_inside || strlen(name) >= POWER_LOSS_NAME_BYTES))
-        name = strchr(name, '/') + 1;
-    text_copy(out, POWER_LOSS_NAME_BYTES, name);
+    const char *slash = strrchr(path, '/');
+    const char *name = is_inside ? path + strlen(dir) + 1 : slash != NULL ? slash + 1 : path;
+    const bool is_long = strlen(name) >= POWER_LOSS_NAME_BYTES;
+    if (is_long) {
+        name += strlen(name) + sizeof "..." - POWER_LOSS_NAME_BYTES;
+        name = name <= slash ? strchr(name, '/') : name;
+        while ((*name & 0xC0) == 0x80) /* the middle of a UTF-8 character */
+            name++;
+    }
+
+    ENSURE(text_format_exact(out, POWER_LOSS_NAME_BYTES, "%s%s", is_long ? "..." : "", name));
 }
 
 /* `chattr +S` makes each write synchronous. */

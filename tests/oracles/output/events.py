@@ -226,8 +226,8 @@ IMPACTS = {
     "processes-paused": (r"process(?:es)? paused", "pause-manager pause-server"),
     "actions-done": (r"actions? done", "call resign"),
     "calls-held": (r"disk operations? held", "disk"),
-    "io-urings-missed": (r"process(?:es)? able to write through io_uring", "disk"),
-    "mappings-missed": (r"process(?:es)? able to write through mmap", "disk"),
+    "io-urings-missed": (r"servers? able to write through io_uring", "disk"),
+    "mappings-missed": (r"servers? able to write through mmap", "disk"),
     "calls-failed": (r"disk operations? failed", "disk"),
 }
 

@@ -110,14 +110,8 @@ static void kill_workers(void) {
 static struct power_loss lose_power(void) {
     struct power_loss loss;
     kill_workers();
-    assert_int_equal(page_cache_drop(&node.cache, &loss), 0);
+    assert_int_equal(page_cache_drop(&node.cache, node.now_us, &loss), 0);
     return loss;
-}
-
-/* This is slow, since it sees all processes of the machine. */
-static struct power_loss inspect_and_lose_power(void) {
-    page_cache_inspect_processes(&node.cache, node.now_us);
-    return lose_power();
 }
 
 static int remove_entry(const char *path, const struct stat *status, int type, struct FTW *walk) {
@@ -609,6 +603,20 @@ TEST(each_lost_byte_counts_once_and_the_largest_loss_is_named) {
     assert_string_equal(loss.file, "file-0");
 }
 
+static void write_in_deep_directory(const struct job *job) {
+    static const char *const names[] = { "streams", "a-name-that-is-long-enough-for-two",
+                                         "another-name-of-some-length" };
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        MUST(mkdir(names[i], 0700) == 0 && chdir(names[i]) == 0);
+    MUST(write(open_name(0, O_WRONLY | O_CREAT), "x", 1) == 1);
+}
+
+TEST(a_long_path_shows_where_it_was_shortened) {
+    power_on();
+    run_job(0, (struct job){ .run = write_in_deep_directory });
+    assert_string_equal(lose_power().file, ".../another-name-of-some-length/file-0");
+}
+
 TEST(a_hole_is_no_lost_data) {
     power_on();
     run_job(0, (struct job){ change, .variant = BY_PWRITE, .offset = 1 << 30, .bytes = 100 });
@@ -655,24 +663,38 @@ TEST(beyond_the_bound_on_memory_the_oldest_writes_count_as_written_back) {
 
 /* ---- what cannot be observed ---- */
 
-static void store_through_mapping(const struct job *job) {
-    const bool is_writable = job->variant != 0;
-    char *data = mmap(NULL, 1, is_writable ? PROT_WRITE : PROT_READ, MAP_SHARED,
+enum mapping_use { MAPS_WRITABLE, MAKES_WRITABLE, REMOVES_PAGE, ONLY_READS };
+
+static void use_mapping(const struct job *job) {
+    char *data = mmap(NULL, 1, job->variant == MAPS_WRITABLE ? PROT_WRITE : PROT_READ, MAP_SHARED,
                       open_name(job->name, O_RDWR), 0);
-    MUST(data != MAP_FAILED && mprotect(data, 1, PROT_WRITE) == 0);
-    *data = 'm';
-    MUST(!is_writable || munmap(data, 1) == 0);
+    char *memory = mmap(NULL, 1, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    MUST(data != MAP_FAILED && mprotect(memory, 1, PROT_WRITE) == 0);
+    MUST(job->variant != MAKES_WRITABLE || mprotect(data, 1, PROT_WRITE) == 0);
+    (void)madvise(data, 1, job->variant == REMOVES_PAGE ? MADV_REMOVE : MADV_RANDOM);
+    if (job->variant <= MAKES_WRITABLE)
+        *data = 'm';
+    MUST(munmap(data, 1) == 0);
 }
 
-TEST(a_file_with_a_writable_mapping_is_kept_and_reported) {
-    for (int variant = 0; variant < 2; variant++, remove_dir()) {
+TEST(a_file_that_is_only_read_through_a_mapping_loses_its_writes) {
+    power_on();
+    append(0, 10);
+    run_job(1, (struct job){ use_mapping, 0, .variant = ONLY_READS });
+
+    assert_int_equal(lose_power().untested, UNTESTED_NONE);
+    assert_int_equal(bytes_of(0), 0);
+}
+
+TEST(a_file_that_was_changed_through_a_mapping_is_kept_and_reported) {
+    for (int variant = 0; variant < ONLY_READS; variant++, remove_dir()) {
         power_on();
         append(0, 10);
-        run_job(1, (struct job){ store_through_mapping, 0, .variant = variant });
+        run_job(1, (struct job){ use_mapping, 0, .variant = variant });
         append(0, 10);
         append(1, 10);
 
-        const struct power_loss loss = inspect_and_lose_power();
+        const struct power_loss loss = lose_power();
         assert_int_equal(loss.untested, UNTESTED_MAPPING);
         assert_string_equal(loss.kept_file, "file-0");
         assert_int_equal(bytes_of(0), 20);
@@ -721,7 +743,7 @@ TEST(a_probe_for_persistent_memory_is_no_mapping) {
     append(0, 10);
     run_job(1, (struct job){ probe_for_persistent_memory, .name = 0 });
 
-    assert_int_equal(inspect_and_lose_power().untested, UNTESTED_NONE);
+    assert_int_equal(lose_power().untested, UNTESTED_NONE);
     assert_int_equal(bytes_of(0), 0);
 }
 
@@ -769,7 +791,7 @@ static struct power_loss lose_power_with_ring(int opcode) {
     append(1, 10);
     run_job(1, (struct job){ use_ring, 0, .variant = opcode });
     append(0, 10);
-    return inspect_and_lose_power();
+    return lose_power();
 }
 
 TEST(all_files_are_kept_if_the_use_of_a_ring_is_unknown) {

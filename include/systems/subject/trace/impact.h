@@ -29,8 +29,8 @@ struct event;
     X(CONNECTIONS_RESET, "connections-reset", "connection", "reset")                               \
     X(DISK_OPS_DELAYED, "calls-held", "disk operation", "held")                                    \
     X(DISK_OPS_FAILED, "calls-failed", "disk operation", "failed")                                 \
-    X(IO_URINGS_MISSED, "io-urings-missed", "process", "able to write through io_uring")           \
-    X(MAPPINGS_MISSED, "mappings-missed", "process", "able to write through mmap")                 \
+    X(IO_URINGS_MISSED, "io-urings-missed", "server", "able to write through io_uring")            \
+    X(MAPPINGS_MISSED, "mappings-missed", "server", "able to write through mmap")                  \
     X(PACKETS_DROPPED, "packets-dropped", "packet", "dropped")
 
 enum impact {
