@@ -193,6 +193,10 @@ class Nats(System):
     Each replica is compared with the leader through a temporary consumer on its server, because
     NATS can report a replica as current although it holds other messages.
 
+    NATS 2.10.27 has a race at its start, which 2.11 does not have: now and then, and more often on
+    a busy machine, a server sends no Raft message until it is restarted. It logs no error, but
+    never catches up, and a new stream finds "no suitable peers for placement".
+
     Roles: leader, follower, observer (no replica of the stream is assigned to it), leaderless,
     recovering (its replica is missing), exited, and spare.
     """
