@@ -98,7 +98,7 @@ ETCD_JOIN_FLAGS = RUN_DIR / "etcd-join-flags"  # from the action `replace-etcd`
 LOCAL_DEFAULTS = {
     "scope": "ring",
     "log": {"traceback_level": "DEBUG"},
-    "bootstrap": {"initdb": {"no-sync": True, "no-locale": True, "encoding": "UTF8"}},
+    "bootstrap": {"initdb": {"no-locale": True, "encoding": "UTF8"}},
     "postgresql": {"authentication": {"superuser": {"username": "postgres"}}},
 }
 DEBIAN_SETTINGS = {
@@ -379,11 +379,13 @@ class Patroni(PostgresCluster):
         configured = self.member["bootstrap"]
         schema_command = shlex.join([*psql_command(), f"--command={SCHEMA}", *self.init_flags])
         user_command = configured.get("post_bootstrap") or configured.get("post_init") or "true"
+        quick = {} if WAS_READY else {"no-sync": True}  # a later bootstrap is part of the test
+        initdb = {"wal-segsize": self.wal_segment_mb, **quick, **configured["initdb"]}
         return {
             "dcs": self.dynamic,
-            "initdb": as_flags({"wal-segsize": self.wal_segment_mb, **configured["initdb"]}),
+            "initdb": as_flags(initdb),
             "post_bootstrap": shlex.join(
-                ["sh", "-c", f'{user_command} "$0" && {schema_command} "$0"']
+                ["sh", "-c", f'{user_command} "$0" && {schema_command} "$0" && sync']
             ),
         }
 
