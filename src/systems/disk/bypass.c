@@ -27,7 +27,7 @@ bool bypass_has_own_proc(void) {
 
 /* ---- mappings ---- */
 
-/* A line of the file `maps` is "BEGIN-END rw-s OFFSET DEVICE INODE PATH". */
+/* A line of the file `maps` is "BEGIN-END rw-s OFFSET MAJOR:MINOR INODE PATH". */
 static bool parse_mapping(char *line, const char *dir, struct shared_mapping *out) {
     char *rest;
     line[strcspn(line, "\n")] = '\0';
@@ -37,6 +37,8 @@ static bool parse_mapping(char *line, const char *dir, struct shared_mapping *ou
     if (out->path == NULL || out->path < rest + strlen(" rw-s"))
         return false;
 
+    const char *at_device = strchr(rest, ':');
+    out->inode = at_device != NULL ? strtoull(at_device + strcspn(at_device, " "), NULL, 10) : 0;
     out->is_writable = rest[2] == 'w';
     return rest[4] == 's' && disk_dir_contains(dir, out->path);
 }

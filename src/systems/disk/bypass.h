@@ -14,6 +14,7 @@ bool bypass_has_own_proc(void);
 /* A shared mapping of a file. */
 struct shared_mapping {
     uint64_t begin, end; /* addresses */
+    ino_t inode;
     bool is_writable;
     const char *path; /* valid during the visit */
 };

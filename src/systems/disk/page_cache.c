@@ -9,9 +9,11 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/io_uring.h>
+#include <linux/magic.h>
 #include <stdlib.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 #include "core/base/require.h"
@@ -74,12 +76,20 @@ static bool is_in(const char *dir, const char *path) {
     return dir != NULL && disk_dir_contains(dir, path);
 }
 
-/* The current directory may be a parent of the sandbox's own /tmp and /dev. */
-static bool outlives_node(const struct observation *self, const char *path) {
+/* The sandbox's /tmp and the like are in memory, and the kernel's file systems have no blocks. */
+static bool is_on_disk(int fd) {
+    struct statfs system;
+    return fstatfs(fd, &system) == 0 && system.f_type != TMPFS_MAGIC && system.f_blocks > 0;
+}
+
+/* The current directory may be in the machine's memory, or a parent of the sandbox's own /tmp. */
+static bool outlives_node(const struct observation *self, int fd, const char *path) {
     const struct page_cache_dirs *dirs = &self->cache->dirs;
-    return is_in(dirs->shared, path) ||
-           (self->status.st_dev == self->cache->current_device && is_in(dirs->current, path) &&
-            !is_in(dirs->run, path) && !is_in(dirs->logs, path));
+    if (is_in(dirs->shared, path))
+        return true;
+    if (is_in(dirs->run, path) || is_in(dirs->logs, path))
+        return false;
+    return self->status.st_dev == self->cache->current_device || is_on_disk(fd);
 }
 
 /* Adds the file that was just looked up at `path`.  Returns NULL if it is of no concern. */
@@ -94,7 +104,7 @@ static struct undo_file *add_file(struct observation *self, const char *path) {
     const bool is_found = disk_path_of(handle, real) && fstat(handle, &self->status) == 0 &&
                           S_ISREG(self->status.st_mode);
     const bool is_inside = is_found && is_in(self->cache->dirs.node, real);
-    const bool is_outside = is_found && self->is_server && outlives_node(self, real);
+    const bool is_outside = is_found && self->is_server && outlives_node(self, handle, real);
     const int fd = is_inside || is_outside ? disk_reopen(handle, O_RDONLY | O_NONBLOCK) : -1;
     close(handle);
     self->operation.is_access_denied |= is_inside && fd < 0;
@@ -157,8 +167,15 @@ static bool covers(const struct disk_operation *operation, const struct shared_m
 
 static void sync_if_covered(void *context, const struct shared_mapping *mapping) {
     struct observation *self = context;
-    if (covers(&self->operation, mapping) && !sync_file_at(self, mapping->path))
-        page_cache_sync(self->cache); /* it may have another name */
+    struct undo_log *log = &self->cache->log;
+    if (!covers(&self->operation, mapping) || sync_file_at(self, mapping->path))
+        return;
+
+    /* The file may have another name.  On Btrfs, its mapping shows another device than stat(). */
+    for (int i = 0; i < log->file_count; i++) {
+        if (log->files[i]->inode == mapping->inode)
+            undo_log_sync(log, log->files[i]);
+    }
 }
 
 static void on_sync_mapping(struct observation *self) {
@@ -181,10 +198,8 @@ static void on_rename(struct observation *self) {
         return;
     }
 
-    if (lstat(target, &replaced) == 0)
+    if (lstat(target, &replaced) == 0 || errno == EACCES)
         (void)sync_file_at(self, source);
-    else if (errno != ENOENT)
-        page_cache_sync(self->cache);
     if ((operation->flags & RENAME_EXCHANGE) != 0)
         (void)sync_file_at(self, target);
 }

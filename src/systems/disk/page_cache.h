@@ -19,7 +19,7 @@
 /* All are borrowed, and from realpath(); all but `node` may be NULL. */
 struct page_cache_dirs {
     const char *node;
-    const char *shared, *current; /* a server's writes there are kept, and reported */
+    const char *shared, *current; /* a server's writes there are reported, as on any disk */
     const char *run, *logs;       /* our own files, even if they are in `current` */
 };
 

@@ -623,6 +623,37 @@ TEST(a_hole_is_no_lost_data) {
     assert_uint_in_range(lose_power().lost_bytes, 100, 1 << 21);
 }
 
+/* ---- calls that cover less than it seems ---- */
+
+static void sync_mapping_of_deleted_name(const struct job *job) {
+    const int fd = open_name(job->name, O_RDONLY);
+    delete_file(job);
+    sync_mapping(fd);
+}
+
+TEST(msync_covers_a_file_that_lives_on_under_another_name_and_no_other_file) {
+    power_on();
+    append(0, 10);
+    append(1, 10);
+    run_job(0, (struct job){ link_file, 0, .other = 2 });
+    run_job(1, (struct job){ sync_mapping_of_deleted_name, .name = 0 });
+
+    (void)lose_power();
+    assert_int_equal(bytes_of(2), 10);
+    assert_int_equal(bytes_of(1), 0);
+}
+
+static void rename_into_a_file(const struct job *job) {
+    MUST(rename("file-0", "file-0/inside") != 0);
+}
+
+TEST(a_rename_that_cannot_succeed_makes_nothing_durable) {
+    power_on();
+    append(0, 10);
+    run_job(0, (struct job){ .run = rename_into_a_file });
+    assert_int_equal(lose_power().lost_bytes, 10);
+}
+
 /* ---- bounds ---- */
 
 TEST(beyond_the_bound_on_files_the_oldest_count_as_written_back) {
