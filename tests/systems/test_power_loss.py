@@ -104,6 +104,17 @@ def test_the_set_up_is_durable_and_a_paused_node_loses_power_too(cli):
     assert "synced" not in done.stdout
 
 
+def test_a_disk_fault_neither_fails_nor_delays_the_sync_of_a_set_up(cli):
+    cli.write("server.sh", "cd $NODE_DIR; echo set-up >> log; sync; touch /run/up; sleep 1000")
+    state = "'[ -e /run/up ] && " + A_LEADS.partition("'")[2]
+    restart = "+0s kill A\n+0s revive A\n+0s expect leader A within 60s\n"
+    scenario = f"0s disk A fails\n{restart}+0s disk A slow 600s\n{restart}{restart}"
+    run = cli.run(f"-n 2 --client none --state {state} -- sh server.sh", scenario)
+
+    assert run["exit"] == PASS, run["reason"]
+    assert not run.events("power_loss")
+
+
 @pytest.mark.skipif(not shutil.which("node"), reason="Node.js is not installed")
 def test_the_event_loop_of_node_js_does_not_hide_its_writes(cli):
     server = """

@@ -66,17 +66,18 @@ static bool writes_to_disk(const struct disk *self, struct disk_operation *opera
            disk_dir_contains(self->cache.dirs.node, path);
 }
 
-/* Returns true if the fault applies to this operation.  All faults apply to fsync() and the like.
- * A write is affected only if its file is in the node's directory, and only if it is synchronous or
- * the disk hangs. */
+/* Returns true if the fault applies to this operation.  All faults apply to fsync() and the like,
+ * but not to sync(), with which an adapter saves its set-up.  A write is affected only if its file
+ * is in the node's directory, and only if it is synchronous or the disk hangs. */
 static bool is_affected(const struct disk *self, struct disk_operation *operation) {
     struct disk_extent extent;
     switch (operation->action) {
     case DISK_SYNC_FILE:
     case DISK_SYNC_MAPPING:
-    case DISK_SYNC_ALL:
     case DISK_START_WRITEBACK:
         return true;
+    case DISK_SYNC_ALL:
+        return operation->number != SYS_sync;
     case DISK_WRITE:
         return writes_to_disk(self, operation) &&
                (self->delay_us == TIME_NEVER ||

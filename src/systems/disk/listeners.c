@@ -15,7 +15,7 @@
 #include "systems/node/sandbox.h"
 #include "systems/node/syscall_filter.h"
 
-/* Linux 5.19: only a fatal signal ends the wait, as with a real disk. */
+/* Linux 5.19: once we have received a call, only a fatal signal ends it, as with a real disk. */
 enum { WAIT_KILLABLE = 1 << 5 };
 /* Linux 6.6: switch directly between the caller and the listener on one CPU. */
 #define SET_FLAGS SECCOMP_IOW(4, uint64_t)

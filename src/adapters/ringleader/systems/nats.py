@@ -191,9 +191,10 @@ class Nats(System):
     `programs` needs `nats-server`.
 
     Each replica is compared with the leader through a temporary consumer on its server, because
-    NATS can report a replica as current although it holds other messages.
+    NATS can report a replica as current although it holds other messages. The servers' metadata is
+    synced after each such consumer, so that a power loss does not show the effects of our probe.
 
-    NATS 2.10.27 has a race at its start, which 2.11 does not have: now and then, and more often on
+    NATS 2.10.27 has a race at its start, which 2.15 does not have: now and then, and more often on
     a busy machine, a server sends no Raft message until it is restarted. It logs no error, but
     never catches up, and a new stream finds "no suitable peers for placement".
 

@@ -71,7 +71,8 @@ static const struct reference_row variables[] = {
     { "NODE, NUMBER, IP", .help = "This node's host name, number and address: B, 2, 10.77.0.2." },
     { "NODES, PEERS", .help = "The host names of all nodes, and of the others: `A B C`, `A C`." },
     { "KIND, MEMBERS", .help = "This node's kind, and the nodes of the kind `member`." },
-    { "NODE_DIR", .help = "The node's disk. It survives restarts, and is subject to disk faults." },
+    { "NODE_DIR", .help = "The node's disk, which is subject to disk faults. What was synced "
+                          "survives a power loss." },
     { "SHARED_DIR", .help = "A directory that all nodes share." },
     { "TIMEOUTS", .help = "`short` with --timeouts short, and otherwise `default`." },
     { "HAS_CLIENTS", .help = "`no` if no client runs, as under `ringleader with`." },
