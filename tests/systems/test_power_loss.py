@@ -47,6 +47,15 @@ def test_data_that_is_kept_in_doubt_is_not_called_durable(cli, mode, untested):
     assert (loss["untested"], loss["kept_file"]) == (untested, "entries")
 
 
+def test_a_file_behind_a_bind_mount_is_not_kept_silently(cli):
+    write = "while echo unsynced >> /usr/src/data; do sleep 0.1; done"
+    cli.write("server.sh", f"mount --bind $NODE_DIR /usr/src && {write}")
+    run = cli.run(f"-n 2 --client none {A_LEADS} -- sh server.sh", "2s kill A\n+0s end")
+    (loss,) = run.events("power_loss")
+
+    assert (loss["untested"], loss["kept_file"]) == ("outside", "data")
+
+
 def test_a_survey_says_what_it_has_not_tested(cli):
     done = cli(f"survey --only kill-all -q -n 2 -- {LOGBOOK} mmap")
 

@@ -31,12 +31,15 @@ struct observation {
     struct stat status; /* of the file that was last looked up */
 };
 
-void page_cache_init(struct page_cache *self, struct page_cache_dirs dirs) {
-    struct stat current = {};
-    if (dirs.current != NULL)
-        (void)stat(dirs.current, &current);
+static dev_t device_of(const char *dir) {
+    struct stat status;
+    return dir != NULL && stat(dir, &status) == 0 ? status.st_dev : 0;
+}
 
-    *self = (struct page_cache){ .dirs = dirs, .current_device = current.st_dev };
+void page_cache_init(struct page_cache *self, struct page_cache_dirs dirs) {
+    *self = (struct page_cache){ .dirs = dirs,
+                                 .node_device = device_of(dirs.node),
+                                 .current_device = device_of(dirs.current) };
     undo_log_init(&self->log);
     if (!bypass_has_own_proc())
         page_cache_give_up(self, UNTESTED_UNSEEN);
@@ -82,14 +85,15 @@ static bool is_on_disk(int fd) {
     return fstatfs(fd, &system) == 0 && system.f_type != TMPFS_MAGIC && system.f_blocks > 0;
 }
 
-/* The current directory may be in the machine's memory, or a parent of the sandbox's own /tmp. */
+/* The node's directory and the current one may be in the machine's memory. */
 static bool outlives_node(const struct observation *self, int fd, const char *path) {
     const struct page_cache_dirs *dirs = &self->cache->dirs;
     if (is_in(dirs->shared, path))
         return true;
     if (is_in(dirs->run, path) || is_in(dirs->logs, path))
         return false;
-    return self->status.st_dev == self->cache->current_device || is_on_disk(fd);
+    return self->status.st_dev == self->cache->node_device ||
+           self->status.st_dev == self->cache->current_device || is_on_disk(fd);
 }
 
 /* Adds the file that was just looked up at `path`.  Returns NULL if it is of no concern. */

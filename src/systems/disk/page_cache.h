@@ -26,7 +26,7 @@ struct page_cache_dirs {
 /* Initialize with page_cache_init().  Must not be moved. */
 struct page_cache {
     struct page_cache_dirs dirs;
-    dev_t current_device;
+    dev_t node_device, current_device;
     struct undo_log log;
     struct running_calls running;
     enum untested_writes untested; /* once it is set, all files are kept */

@@ -133,12 +133,16 @@ def bind(source: str | Path, target: str | Path) -> None:
 
 def mount_dirs() -> None:
     """Bind-mounts Pacemaker's fixed paths. A node has only one user, so `hacluster` is root."""
-    for directory in "cib", "pengine", "cores", "blackbox":
-        (NODE_DIR / "pacemaker" / directory).mkdir(parents=True, exist_ok=True)
+    # Links, because a power loss and disk faults recognize the node's files by their real paths.
+    links = RUN_DIR / "lib-pacemaker"
+    links.mkdir()
+    for name in "cib", "pengine", "cores", "blackbox":
+        (NODE_DIR / "pacemaker" / name).mkdir(parents=True, exist_ok=True)
+        (links / name).symlink_to(NODE_DIR / "pacemaker" / name)
     write_lines(RUN_DIR / "passwd", ["root:x:0:0::/:/bin/sh", "hacluster:x:0:0::/:/bin/sh"])
     write_lines(RUN_DIR / "group", ["root:x:0:", "haclient:x:0:hacluster"])
 
-    bind(NODE_DIR / "pacemaker", "/var/lib/pacemaker")
+    bind(links, "/var/lib/pacemaker")
     bind(RUN_DIR / "log", "/var/log/pacemaker")
     bind(RUN_DIR / "passwd", "/etc/passwd")
     bind(RUN_DIR / "group", "/etc/group")
