@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 import pytest
-from lib import ADAPTERS, FAIL, PASS, USAGE, assert_logs_match_trace, exec_during
+from lib import ADAPTERS, ENVIRONMENT, FAIL, PASS, USAGE, assert_logs_match_trace, exec_during
 from ringleader.__main__ import find
 
 # How a member is compared with the leader.
@@ -59,10 +59,11 @@ class Blackout:
     durable: str = ""  # the settings with which the system's manual promises to lose nothing
     # Settings that acknowledge a write long before it is synced, or None if there are none.
     lax: str | None = None
+    lax_variables: tuple[tuple[str, str], ...] = ()  # for what no setting can express
     # If they only put the sync off for a moment, the row may lose nothing. Then the disks are slowed
     # down before the power loss, and these lines bring the cluster back.
     repair: str = ""
-    advice: str = ""  # the setting that the advice then names
+    advice: str = ""  # the setting that the advice then names, if there is one
     untested: str | None = None  # why the server's files are kept, synced or not
 
 
@@ -212,6 +213,10 @@ TABLE = {
         logged_reason=None,
         own_client="rabbitmqctl list_vhosts",
         wipe=Wipe(".erlang.cookie rabbitmq.conf", procedure="replace"),
+        blackout=Blackout(
+            lax="",
+            lax_variables=(("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "-ra wal_sync_method none"),),
+        ),
         reschedule=PASS,
     ),
     "redis": SENTINEL,
@@ -436,8 +441,10 @@ def test_durable_settings_lose_nothing_in_five_blackouts(cli, system):
 
 
 @pytest.mark.applies_to(*(name for name in TABLE if TABLE[name].blackout.lax is not None))
-def test_lax_settings_lose_writes_in_a_blackout(cli, system):
+def test_lax_settings_lose_writes_in_a_blackout(cli, system, monkeypatch):
     expected = TABLE[system].blackout
+    for name, value in expected.lax_variables:
+        monkeypatch.setitem(ENVIRONMENT, name, value)
     arguments = f"--timeouts short -- {system} {expected.lax}"
     if expected.repair:
         row = cli.run(arguments, SLOW_BLACKOUT.format(repair=expected.repair))
@@ -447,7 +454,7 @@ def test_lax_settings_lose_writes_in_a_blackout(cli, system):
 
     assert row["exit"] == FAIL, row["reason"]
     assert row.events("lost"), row["reason"]
-    assert f"`{expected.advice}`" in cli.explain(row.trace)
+    assert (f"`{expected.advice}`" if expected.advice else "sync a write") in cli.explain(row.trace)
     assert any(loss["lost_bytes"] for loss in losses)
     assert {loss.get("untested") for loss in losses} == {expected.untested}
 
